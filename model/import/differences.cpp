@@ -10,66 +10,69 @@ namespace das {
 
 namespace {
 
-/// Returns the IDs of the nodes whose observed value is `text`.
-QStringList nodesWith(const QString &text, const Observations &observations)
+/// Returns the IDs of the nodes that have the value `text`.
+QStringList nodeIdsWithValue(const QString &text, const NodeValues &nodeValues)
 {
-    QStringList ids;
-    for (const Observation &observation : observations) {
-        if (observation.value.text == text)
-            ids.append(observation.home->id);
+    QStringList nodeIds;
+    for (const NodeValue &nodeValue : nodeValues) {
+        if (nodeValue.value.text == text)
+            nodeIds.append(nodeValue.home->id);
     }
-    return ids;
+    return nodeIds;
 }
 
-/// Returns true if `op` would change the value. Surrounding whitespace is ignored, because other
-/// steps report it where it matters. Member lists are compared by importMembers() instead.
-bool wouldChange(const HomeValue &value, const EditOp &op, const QString &wanted)
+/// Returns true if applying the configuration file edit `op` would change the node's current
+/// `value`. Surrounding whitespace and cluster member lists are ignored, because other steps of the
+/// import check them.
+bool wouldChange(const HomeValue &value, const EditOp &op, const QString &plannedValue)
 {
     if (op.verb == EditVerb::Ensure)
         return !value.isThere;
-    // If the target of a Set edit is missing, its enclosing element is missing too.
-    return value.text.trimmed() != wanted.trimmed() &&
+    // A Set edit of a missing value does not count as a change, because the XML element that would
+    // contain the value is missing too.
+    return value.text.trimmed() != plannedValue.trimmed() &&
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.isThere));
 }
 
 IssueDraft differenceIssue(const EditTemplate &place, const HomeReading &home,
-                           const QString &current, const QString &wanted)
+                           const QString &current, const QString &plannedValue)
 {
     const QString reason = profileText(place.op.reason);
     const bool isGuess = place.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
     if (!place.issue.isEmpty() && place.what.isEmpty() && !isGuess)
-        return {place.issue,
-                current.isEmpty()
-                    ? Text::tr("%1 has no %2").arg(home.id, place.op.location.section(u'/', -1))
-                    : Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, current, wanted),
-                reason + u'.', Text::tr("Set \"%1\" there").arg(wanted)};
+        return {
+            place.issue,
+            current.isEmpty()
+                ? Text::tr("%1 has no %2").arg(home.id, place.op.location.section(u'/', -1))
+                : Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, current, plannedValue),
+            reason + u'.', Text::tr("Set \"%1\" there").arg(plannedValue)};
     return {u"import.change"_s,
             current.isEmpty()
-                ? Text::tr("%1: `das-setup apply` would write \"%2\"").arg(home.id, wanted)
+                ? Text::tr("%1: `das-setup apply` would write \"%2\"").arg(home.id, plannedValue)
                 : Text::tr("%1: `das-setup apply` would change \"%2\" to \"%3\"")
-                      .arg(home.id, current, wanted),
+                      .arg(home.id, current, plannedValue),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(reason),
             Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};
 }
 
 } // namespace
 
-HomeValue majorityOf(const Observations &observations)
+HomeValue majorityOf(const NodeValues &nodeValues)
 {
     QHash<QString, qsizetype> counts;
-    for (const Observation &observation : observations)
-        ++counts[observation.value.text];
+    for (const NodeValue &nodeValue : nodeValues)
+        ++counts[nodeValue.value.text];
     const auto mostFrequent =
-        std::ranges::max_element(observations, {}, [&counts](const Observation &observation) {
-            return counts.value(observation.value.text);
+        std::ranges::max_element(nodeValues, {}, [&counts](const NodeValue &nodeValue) {
+            return counts.value(nodeValue.value.text);
         });
-    return mostFrequent == observations.end() ? HomeValue() : mostFrequent->value;
+    return mostFrequent == nodeValues.end() ? HomeValue() : mostFrequent->value;
 }
 
-bool isUnanimous(const Observations &observations)
+bool isUnanimous(const NodeValues &nodeValues)
 {
-    return !observations.isEmpty() &&
-           nodesWith(observations.first().value.text, observations).size() == observations.size();
+    return !nodeValues.isEmpty() &&
+           nodeIdsWithValue(nodeValues.first().value.text, nodeValues).size() == nodeValues.size();
 }
 
 void ImportState::addIssue(const HomeReading &home, const Place &place, const IssueDraft &draft)
@@ -80,71 +83,74 @@ void ImportState::addIssue(const HomeReading &home, const Place &place, const Is
 
 bool ImportState::isReported(const Place &place) const
 {
-    return mergedPlaces.contains(place) || std::ranges::count(issues, place, &Issue::place) > 0;
+    return placesMergedIntoIssues.contains(place) ||
+           std::ranges::count(issues, place, &Issue::place) > 0;
 }
 
-Observations ImportState::observe(const QString &editId) const
+NodeValues ImportState::collectNodeValues(const QString &editId) const
 {
-    Observations observations;
+    NodeValues nodeValues;
     for (const HomeReading &home : homes) {
         HomeValue value = home.valueFor(editId);
         value.text = withoutUrlPassword(value.text);
         if (!home.ignoresSetting(editId))
-            observations.append({&home, value});
+            nodeValues.append({&home, value});
     }
-    return observations;
+    return nodeValues;
 }
 
-HomeValue ImportState::resolveByMajority(const Observations &observations, const QString &issueId,
+HomeValue ImportState::resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
                                          const QString &settingName, const QString &planKey)
 {
-    HomeValue agreed = majorityOf(observations);
-    const QStringList ids = nodesWith(agreed.text, observations);
-    const QString majorityNodesText = ids.size() <= 2 ? Text::tr("on %1").arg(ids.join(u", "_s))
-                                                      : Text::tr("on %1 others").arg(ids.size());
-    for (const Observation &observation : observations) {
-        const HomeValue &value = observation.value;
+    HomeValue majorityValue = majorityOf(nodeValues);
+    const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
+    const QString majorityNodesText = nodeIds.size() <= 2
+                                          ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
+                                          : Text::tr("on %1 others").arg(nodeIds.size());
+    for (const NodeValue &nodeValue : nodeValues) {
+        const HomeValue &value = nodeValue.value;
         // The same wrong value in several places of one node is reported as a single issue.
-        const QStringList mismatchKey{issueId, value.text, agreed.text, observation.home->id};
-        if (value.text == agreed.text ||
+        const QStringList mismatchKey{issueId, value.text, majorityValue.text, nodeValue.home->id};
+        if (value.text == majorityValue.text ||
             (issueIndexByMismatch.contains(mismatchKey) && isReported(value.place)))
             continue;
         if (issueIndexByMismatch.contains(mismatchKey)) {
             const QString file = QFileInfo(value.place.file).fileName();
             issues[issueIndexByMismatch[mismatchKey]].fix.label +=
                 u". "_s + Text::tr("Also in %1, line %2").arg(file).arg(value.place.line);
-            mergedPlaces.append(value.place);
+            placesMergedIntoIssues.append(value.place);
             continue;
         }
         issueIndexByMismatch.insert(mismatchKey, issues.size());
-        addIssue(*observation.home, value.place,
-                 {issueId,
-                  Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
-                      .arg(observation.home->id, settingName, value.text, agreed.text,
-                           majorityNodesText),
-                  Text::tr("All nodes must have the same."),
-                  Text::tr("Set \"%1\" there, or this value on all others").arg(agreed.text)});
+        addIssue(
+            *nodeValue.home, value.place,
+            {issueId,
+             Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
+                 .arg(nodeValue.home->id, settingName, value.text, majorityValue.text,
+                      majorityNodesText),
+             Text::tr("All nodes must have the same."),
+             Text::tr("Set \"%1\" there, or this value on all others").arg(majorityValue.text)});
         if (!planKey.isEmpty())
             issues.last().where = planKey;
     }
-    return agreed;
+    return majorityValue;
 }
 
-void ImportState::addToSummary(const QString &settingName, const Observations &observations,
+void ImportState::addToSummary(const QString &settingName, const NodeValues &nodeValues,
                                bool isPlanned, const QString &defaultValue)
 {
-    QSet<QString> listed{defaultValue, {}};
-    for (const Observation &observation : observations) {
-        if (listed.contains(observation.value.text))
+    QSet<QString> listedValues{defaultValue, {}};
+    for (const NodeValue &nodeValue : nodeValues) {
+        if (listedValues.contains(nodeValue.value.text))
             continue;
-        listed.insert(observation.value.text);
-        const QStringList ids = nodesWith(observation.value.text, observations);
-        const QString nodesText = ids.size() == plan.nodes.size()
-                                      ? Text::tr("all %1").arg(ids.size())
-                                  : ids.size() <= 3 ? ids.join(u", "_s)
-                                                    : Text::tr("%1 nodes").arg(ids.size());
-        settings.append({settingName, observation.value.text, nodesText,
-                         QFileInfo(observation.value.place.file).fileName(), isPlanned});
+        listedValues.insert(nodeValue.value.text);
+        const QStringList nodeIds = nodeIdsWithValue(nodeValue.value.text, nodeValues);
+        const QString nodesText = nodeIds.size() == plan.nodes.size()
+                                      ? Text::tr("all %1").arg(nodeIds.size())
+                                  : nodeIds.size() <= 3 ? nodeIds.join(u", "_s)
+                                                        : Text::tr("%1 nodes").arg(nodeIds.size());
+        settings.append({settingName, nodeValue.value.text, nodesText,
+                         QFileInfo(nodeValue.value.place.file).fileName(), isPlanned});
     }
 }
 
@@ -162,11 +168,11 @@ void reportPlannedChanges(ImportState &state)
             if (place.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
                 isUnusedClusterSetting || home.ignoresSetting(id) || !facts.satisfies(place.when))
                 continue;
-            const QString wanted = fillPlaceholders(place.op.value, facts);
-            if (wouldChange(value, place.op, wanted) && !state.isReported(value.place))
+            const QString plannedValue = fillPlaceholders(place.op.value, facts);
+            if (wouldChange(value, place.op, plannedValue) && !state.isReported(value.place))
                 state.addIssue(home, value.place,
                                differenceIssue(place, home, withoutUrlPassword(value.text),
-                                               withoutUrlPassword(wanted).simplified()));
+                                               withoutUrlPassword(plannedValue).simplified()));
         }
     }
 }

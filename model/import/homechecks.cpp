@@ -145,7 +145,8 @@ void checkMounts(ImportState &state, const HomeReading &home)
                                 .arg(first.line),
                             Text::tr("Remove one of the two")});
     }
-    // The product uses the cacheId only if an instance has no dbConfig (facts: registry, cacheid).
+    // A wrong cacheId is only a hint, because the server ignores the cacheId of a remoteInstance
+    // that has a dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
     const DataSource *source = home.findSource(&DatasourceInfo::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.isThere && !mount.hasExpectedCacheId &&
@@ -200,14 +201,16 @@ void checkHaMode(ImportState &state)
 
 } // namespace
 
-IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source, bool isShared)
+IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source,
+                                 bool isNeededByOtherNodes)
 {
-    return {
-        isShared ? u"import.database.embedded"_s : u"import.database.own-file"_s,
-        Text::tr("%1: %2 is an H2 file on that node only").arg(home.id, source),
-        isShared ? Text::tr("Other nodes cannot read it.")
-                 : Text::tr("The other nodes use a server. It works, but is lost with the node."),
-        Text::tr("Use a database on the server"), isShared ? Severity::Error : Severity::Warning};
+    return {isNeededByOtherNodes ? u"import.database.embedded"_s : u"import.database.own-file"_s,
+            Text::tr("%1: %2 is an H2 file on that node only").arg(home.id, source),
+            isNeededByOtherNodes
+                ? Text::tr("Other nodes cannot read it.")
+                : Text::tr("The other nodes use a server. It works, but is lost with the node."),
+            Text::tr("Use a database on the server"),
+            isNeededByOtherNodes ? Severity::Error : Severity::Warning};
 }
 
 void checkHomes(ImportState &state)

@@ -14,10 +14,13 @@ namespace {
 
 /// One field of a datasource, such as its host or user, that is compared across the nodes.
 struct DatasourceField {
-    QLatin1StringView key; ///< The key of the connection setting or database setting in the plan.
-    const char *issueId;   ///< The ID of the issue to report if the nodes disagree.
-    const char *label;     ///< The untranslated display name of the field.
-    bool identifiesServer = true; ///< True if the field distinguishes one connection from another.
+    /// The field's JSON key in the plan file, such as "host" or "user".
+    QLatin1StringView key;
+    const char *issueId; ///< The ID of the issue to report if the nodes disagree.
+    const char *label;   ///< The untranslated display name of the field.
+    /// True if the field belongs to the server connection, like the host. False if it belongs to a
+    /// single database, like the schema.
+    bool identifiesServer = true;
 };
 constexpr DatasourceField kDatasourceFields[]{
     {"type"_L1, "import.database.type", QT_TRANSLATE_NOOP("das", "the kind of database server")},
@@ -35,8 +38,10 @@ constexpr DatasourceField kDatasourceFields[]{
     {"ownUrl"_L1, "import.database", QT_TRANSLATE_NOOP("das", "the URL"), false},
 };
 
-/// Splits a datasource into the fields of kDatasourceFields. A URL that cannot be split is stored
-/// whole: as "url" with a {database} placeholder, or as "ownUrl" if no database name is recognized.
+/// Splits a datasource into fields such as "host", "port" and "user" (see kDatasourceFields).
+///
+/// A JDBC URL that cannot be parsed goes into the field "url", with {database} in place of the
+/// database name. If the database name cannot be found either, the URL goes into "ownUrl".
 TextMap datasourceFields(const DataSource &source)
 {
     const QString url = withoutUrlPassword(source.url);
@@ -44,9 +49,9 @@ TextMap datasourceFields(const DataSource &source)
         databaseTypeOf(url) == nullptr ? defaultDatabaseType() : *databaseTypeOf(url);
     const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
     const bool isParsed = parts.type != nullptr;
-    const UrlTemplate whole =
+    const UrlTemplate urlTemplate =
         isParsed ? UrlTemplate{{}, parts.database} : readUrlTemplate(url).value_or(UrlTemplate());
-    const QString account = effectiveUser(url, source.user);
+    const QString databaseUser = effectiveUser(url, source.user);
     return {{u"type"_s, type.name},
             {u"host"_s, parts.host},
             {u"port"_s, isParsed ? parts.port : QString::number(type.port)},
@@ -55,11 +60,11 @@ TextMap datasourceFields(const DataSource &source)
             {u"instance"_s, parts.instance},
             {u"urlOptions"_s, parts.options},
             {u"driverClass"_s, source.driver.text},
-            {u"url"_s, whole.url},
-            {u"user"_s, account},
+            {u"url"_s, urlTemplate.url},
+            {u"user"_s, databaseUser},
             {u"schema"_s, parts.schema},
-            {u"name"_s, type.usesUserAsDatabase ? account : whole.database},
-            {u"ownUrl"_s, isParsed || !whole.url.isEmpty() ? QString() : url}};
+            {u"name"_s, type.usesUserAsDatabase ? databaseUser : urlTemplate.database},
+            {u"ownUrl"_s, isParsed || !urlTemplate.url.isEmpty() ? QString() : url}};
 }
 
 /// Reports problems with the datasource's URL and user, and returns true if the URL can be
@@ -78,17 +83,18 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
     static const QRegularExpression placeholderPattern(uR"(\[[^\]]*[g-zG-Z][^\]]*\])"_s);
     static const QRegularExpression embeddedCredentials(u"//[^/]*@|:thin:[^@]+@"_s);
     const std::optional<DatabaseUrl> url = readJdbcUrl(source.url);
-    const auto refuse = [&](const QString &message, const QString &fix) {
+    const auto reportInvalidUrl = [&](const QString &message, const QString &fix) {
         state.addIssue(home, source.urlValue.place,
                        {u"import.database.url"_s, message.arg(home.id, source.name),
                         Text::tr("A plan needs this form."), fix});
         return false;
     };
     if (!url && source.url.contains(placeholderPattern))
-        return refuse(Text::tr("%1: the URL of %2 still contains a placeholder from the guide"),
-                      Text::tr("Replace the placeholder"));
+        return reportInvalidUrl(
+            Text::tr("%1: the URL of %2 still contains a placeholder from the guide"),
+            Text::tr("Replace the placeholder"));
     if (!url && source.url.contains(embeddedCredentials))
-        return refuse(
+        return reportInvalidUrl(
             Text::tr("%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE"),
             Text::tr("Correct it, or enter the database in the plan"));
     if (url ? url->hadPassword : withoutUrlPassword(source.url) != source.url)
@@ -100,23 +106,26 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
     return source.urlValue.alias.isEmpty();
 }
 
-/// The datasource fields that the nodes have for one database of the plan, such as "users". The
-/// maps use the keys of kDatasourceFields.
-struct DatabasePurpose {
+/// Collects how the nodes' datasources configure one database of the plan, such as "users". The
+/// maps are keyed by field name, such as "host" (see kDatasourceFields).
+struct ImportedDatabase {
     QString key;
     Database *database = nullptr;
-    QMap<QString, Observations> observations = {};
-    /// The majority values of the connection fields, or empty if there is no common server.
+    QMap<QString, NodeValues> nodeValues = {};
+    /// The values that most nodes have for the connection fields, such as host and port. Empty if
+    /// the nodes use no common database server.
     TextMap serverFields = {};
     /// The majority values of the remaining fields, such as the user and the database name.
     TextMap databaseFields = {};
 };
 
-/// Collects each node's datasource fields for one database. An embedded H2 database is accepted if
-/// it is allowed and no node uses a server; otherwise it is reported.
-void observePurpose(ImportState &state, DatabasePurpose &purpose, bool mayBeEmbedded, bool isNeeded)
+/// Collects each node's datasource fields, such as host and user, for one database of the plan.
+/// Reports nodes that use an embedded H2 database, unless `mayBeEmbedded` is true and no node uses
+/// a database server.
+void collectDatasourceFields(ImportState &state, ImportedDatabase &purpose, bool mayBeEmbedded,
+                             bool isNeeded)
 {
-    Observations embeddedSources;
+    NodeValues embeddedSources;
     for (const HomeReading &home : std::as_const(state.homes)) {
         const DataSource *source = home.sourceFor(purpose.key);
         if (source == nullptr || (purpose.key != kLocalKey && source == home.sourceFor(kLocalKey)))
@@ -125,43 +134,43 @@ void observePurpose(ImportState &state, DatabasePurpose &purpose, bool mayBeEmbe
             embeddedSources.append({&home, {source->name, source->urlValue.place}});
         if (isEmbeddedUrl(source->url) || !checkUrlAndUser(state, home, *source))
             continue;
-        const QMap<QString, HomeValue> separateElements{{u"user"_s, source->userValue},
+        const QMap<QString, HomeValue> fieldsOutsideUrl{{u"user"_s, source->userValue},
                                                         {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
-            if (const HomeValue origin = separateElements.value(key, source->urlValue);
+            if (const HomeValue origin = fieldsOutsideUrl.value(key, source->urlValue);
                 origin.alias.isEmpty())
-                purpose.observations[key].append({&home, {text, origin.place}});
+                purpose.nodeValues[key].append({&home, {text, origin.place}});
         }
     }
     purpose.database->isEmbedded =
-        mayBeEmbedded && purpose.observations.isEmpty() && !embeddedSources.isEmpty();
-    for (const Observation &embedded :
-         purpose.database->isEmbedded ? Observations() : embeddedSources)
+        mayBeEmbedded && purpose.nodeValues.isEmpty() && !embeddedSources.isEmpty();
+    for (const NodeValue &embedded : purpose.database->isEmbedded ? NodeValues() : embeddedSources)
         state.addIssue(*embedded.home, embedded.value.place,
                        embeddedDatabaseIssue(*embedded.home, embedded.value.text, !mayBeEmbedded));
 }
 
-/// Determines the majority value of each field and reports the nodes that differ. The local
-/// registry is exempt from the comparison, because each node may keep it anywhere.
-void agreeOnFields(ImportState &state, DatabasePurpose &purpose)
+/// Determines the value that most nodes have for each datasource field, and reports the nodes that
+/// differ. Differences between local registries are not reported, because each node may keep its
+/// own registry on any server.
+void resolveFieldsByMajority(ImportState &state, ImportedDatabase &purpose)
 {
     const QString keyPrefix = u"databases/%1/"_s.arg(purpose.key);
     const bool isLocalRegistry = purpose.key == kLocalKey;
     const QString source = state.homes.first().names.sources.value(purpose.key).name;
-    bool isOnOneServer = !purpose.observations.isEmpty();
+    bool isOnOneServer = !purpose.nodeValues.isEmpty();
     for (const DatasourceField &field : kDatasourceFields) {
-        const Observations observations = purpose.observations.value(field.key);
+        const NodeValues nodeValues = purpose.nodeValues.value(field.key);
         const QString settingName = Text::tr("%1 of %2").arg(Text::tr(field.label), source);
-        const HomeValue agreed =
+        const HomeValue majorityValue =
             isLocalRegistry
-                ? majorityOf(observations)
-                : state.resolveByMajority(observations, QString::fromLatin1(field.issueId),
+                ? majorityOf(nodeValues)
+                : state.resolveByMajority(nodeValues, QString::fromLatin1(field.issueId),
                                           settingName, keyPrefix + u"name"_s);
-        state.places.insert(keyPrefix + field.key, agreed.place);
-        state.addToSummary(settingName, isLocalRegistry ? Observations() : observations, true);
-        if (!isLocalRegistry || (isUnanimous(observations) && field.key != "name"_L1))
+        state.places.insert(keyPrefix + field.key, majorityValue.place);
+        state.addToSummary(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
+        if (!isLocalRegistry || (isUnanimous(nodeValues) && field.key != "name"_L1))
             (field.identifiesServer ? purpose.serverFields : purpose.databaseFields)
-                .insert(field.key, agreed.text);
+                .insert(field.key, majorityValue.text);
         else if (field.identifiesServer)
             isOnOneServer = false;
     }
@@ -170,15 +179,15 @@ void agreeOnFields(ImportState &state, DatabasePurpose &purpose)
 }
 
 /// Adds one connection to the plan for databases that are on the same server.
-void addConnection(ImportState &state, const QList<DatabasePurpose> &purposes)
+void addConnection(ImportState &state, const QList<ImportedDatabase> &purposes)
 {
-    const DatabasePurpose &first = purposes.first();
+    const ImportedDatabase &first = purposes.first();
     DatabaseConnection &connection = state.plan.connections.emplaceBack();
     if (state.plan.connections.size() > 1)
         connection.name = first.key;
-    Observations users;
-    for (const DatabasePurpose &purpose : purposes)
-        users.append({nullptr, majorityOf(purpose.observations.value(u"user"_s))});
+    NodeValues users;
+    for (const ImportedDatabase &purpose : purposes)
+        users.append({nullptr, majorityOf(purpose.nodeValues.value(u"user"_s))});
     for (const Setting &setting : settingsOf(connection)) {
         setting.accessor.write(&connection, first.serverFields.value(setting.key));
         state.places.insert(connectionKey(connection, setting.key),
@@ -186,7 +195,7 @@ void addConnection(ImportState &state, const QList<DatabasePurpose> &purposes)
     }
     if (!connection.type->usesUserAsDatabase)
         connection.user = majorityOf(users).text;
-    for (const DatabasePurpose &purpose : purposes) {
+    for (const ImportedDatabase &purpose : purposes) {
         const QString user = purpose.databaseFields.value(u"user"_s);
         const bool usesConnectionUser =
             user == connection.user || connection.type->usesUserAsDatabase;
@@ -197,11 +206,12 @@ void addConnection(ImportState &state, const QList<DatabasePurpose> &purposes)
     }
 }
 
-/// Assigns the local registries to a connection with a matching JDBC driver if they share no
-/// server. Such a connection is added if the plan has none.
-void chooseLocalRegistryConnection(ClusterPlan &plan, const DatabasePurpose &localRegistry)
+/// Chooses a connection for the nodes' local registry databases if they are on different servers.
+/// The connection only supplies the JDBC driver, and is added if the plan has none with that
+/// driver.
+void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
-    const Observations drivers = localRegistry.observations.value(u"driverClass"_s);
+    const NodeValues drivers = localRegistry.nodeValues.value(u"driverClass"_s);
     if (!localRegistry.serverFields.isEmpty() || !isUnanimous(drivers))
         return;
     const DataSource &source = *drivers.first().home->sourceFor(kLocalKey);
@@ -220,7 +230,7 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const DatabasePurpose &loc
 
 /// Imports the database name of a node's local registry, and its schema, URL and user if they
 /// differ from the plan's common settings.
-void importLocalRegistry(ImportState &state, const Observation &name)
+void importLocalRegistry(ImportState &state, const NodeValue &name)
 {
     ClusterPlan &plan = state.plan;
     NodePlan &node = plan.nodes[name.home->nodeIndex];
@@ -243,12 +253,13 @@ void importLocalRegistry(ImportState &state, const Observation &name)
 void importDatabases(ImportState &state)
 {
     ClusterPlan &plan = state.plan;
-    QList<QList<DatabasePurpose>> servers;
-    const auto importPurpose = [&](DatabasePurpose purpose, bool mayBeEmbedded, bool isNeeded) {
-        observePurpose(state, purpose, mayBeEmbedded, isNeeded);
-        agreeOnFields(state, purpose);
+    QList<QList<ImportedDatabase>> servers;
+    const auto importOneDatabase = [&](ImportedDatabase purpose, bool mayBeEmbedded,
+                                       bool isNeeded) {
+        collectDatasourceFields(state, purpose, mayBeEmbedded, isNeeded);
+        resolveFieldsByMajority(state, purpose);
         const auto sameServer =
-            std::ranges::find_if(servers, [&purpose](const QList<DatabasePurpose> &server) {
+            std::ranges::find_if(servers, [&purpose](const QList<ImportedDatabase> &server) {
                 return server.first().serverFields == purpose.serverFields;
             });
         if (!purpose.serverFields.isEmpty())
@@ -257,19 +268,19 @@ void importDatabases(ImportState &state)
     };
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (!shared.holdsEvents || plan.eventStore.kind == EventStoreKind::Database)
-            importPurpose({shared.key, &(plan.databases.*shared.member)}, shared.mayBeEmbedded,
-                          shared.isMandatory);
+            importOneDatabase({shared.key, &(plan.databases.*shared.member)}, shared.mayBeEmbedded,
+                              shared.isMandatory);
     }
-    const DatabasePurpose localRegistry =
-        importPurpose({kLocalKey, &plan.databases.local}, true, true);
+    const ImportedDatabase localRegistry =
+        importOneDatabase({kLocalKey, &plan.databases.local}, true, true);
     // The connection with the most databases becomes the first connection of the plan.
-    std::ranges::stable_sort(servers, std::ranges::greater{}, &QList<DatabasePurpose>::size);
+    std::ranges::stable_sort(servers, std::ranges::greater{}, &QList<ImportedDatabase>::size);
     if (!servers.isEmpty())
         plan.connections.clear();
-    for (const QList<DatabasePurpose> &purposes : std::as_const(servers))
+    for (const QList<ImportedDatabase> &purposes : std::as_const(servers))
         addConnection(state, purposes);
     chooseLocalRegistryConnection(plan, localRegistry);
-    for (const Observation &name : localRegistry.observations.value(u"name"_s))
+    for (const NodeValue &name : localRegistry.nodeValues.value(u"name"_s))
         importLocalRegistry(state, name);
 }
 

@@ -14,12 +14,12 @@ bool usesMemberList(const HomeReading &home)
     return home.valueFor(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
 }
 
-/// Returns true if every member list names exactly the nodes with `role`, and at least two but not
-/// all nodes have that role. Such a configuration is deliberate and valid.
-bool areWellKnown(Role role, const ImportState &state)
+/// Returns true if the nodes with `role` serve as the cluster's well-known members: every node's
+/// member list names exactly those nodes. At least two nodes, but not all, must have the role.
+bool areWellKnownMembers(Role role, const ImportState &state)
 {
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
-    const auto listsExactlyRole = [&](const HomeReading &home) {
+    const auto listsOnlyNodesWithRole = [&](const HomeReading &home) {
         return usesMemberList(home) &&
                std::ranges::all_of(state.homes, [&](const HomeReading &other) {
                    return &other == &home || home.listsMember(other.endpoint) == hasRole(other);
@@ -27,21 +27,25 @@ bool areWellKnown(Role role, const ImportState &state)
     };
     const auto count = std::ranges::count_if(state.homes, hasRole);
     return count >= 2 && count < state.homes.size() &&
-           std::ranges::all_of(state.homes, listsExactlyRole);
+           std::ranges::all_of(state.homes, listsOnlyNodesWithRole);
 }
 
-/// Reports a single issue if one node announces a different address than the others list for it.
-/// The plan takes the listed address only if the node announces a loopback address or its other
-/// settings confirm the listed one, because the node may also have moved.
+/// Reports a node whose own cluster address differs from the address in the other nodes' member
+/// lists.
+///
+/// The plan keeps the node's own address, because the node may have moved. The listed address is
+/// used instead if the own one is a loopback address, or if the node's other settings confirm it.
 void checkAnnouncedAddress(ImportState &state, QSet<QString> &knownEndpoints)
 {
     QSet<QString> listedEndpoints;
     for (const HomeReading &home : std::as_const(state.homes))
         listedEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
-    const QSet<QString> unknown = listedEndpoints - knownEndpoints;
-    const QString listedEndpoint = unknown.size() == 1 ? *unknown.cbegin() : QString();
+    const QSet<QString> unknownEndpoints = listedEndpoints - knownEndpoints;
+    const QString listedEndpoint =
+        unknownEndpoints.size() == 1 ? *unknownEndpoints.cbegin() : QString();
     const QString host = hostOf(listedEndpoint);
-    // The node's HA settings name the listed host, although it announces another address.
+    // Returns true if the node's high-availability settings use the host from the member lists,
+    // while the node's own cluster address is a different one.
     const auto haUsesListedHost = [&](const HomeReading &home) {
         return home.names.address != host && home.valueFor(u"ha.eventSync"_s).text == host;
     };
@@ -71,8 +75,9 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &knownEndpoints)
     }
 }
 
-/// Returns the issue for a listed member that is not an imported node. A loopback address gets its
-/// own message, because the original member list contains one.
+/// Returns the issue for an entry of a cluster member list that matches no imported node. A
+/// loopback entry gets its own message, because it is usually left over from the original
+/// axis2.xml.
 IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 {
     if (isLoopback(hostOf(endpoint)))
@@ -90,33 +95,33 @@ void checkMemberList(ImportState &state, const HomeReading &home,
                      const QSet<QString> &knownEndpoints)
 {
     const Place listPlace = home.valueFor(u"clustering.members"_s).place;
-    QStringList unknown = home.names.members.keys();
-    unknown.removeIf(
+    QStringList unknownEndpoints = home.names.members.keys();
+    unknownEndpoints.removeIf(
         [&knownEndpoints](const QString &member) { return knownEndpoints.contains(member); });
-    unknown.sort();
-    for (const QString &member : std::as_const(unknown))
+    unknownEndpoints.sort();
+    for (const QString &member : std::as_const(unknownEndpoints))
         state.addIssue(home, {listPlace.file, home.names.members[member]},
                        unknownMemberIssue(home.id, member));
     const std::optional<Role> wellKnownRole = state.plan.cluster.wellKnownMembers;
-    QList<const HomeReading *> missing;
-    bool listsAnother = false;
+    QList<const HomeReading *> unlistedNodes;
+    bool listsAnotherNode = false;
     for (const HomeReading &other : std::as_const(state.homes)) {
         if (&other == &home || (wellKnownRole && !other.roles.testFlag(*wellKnownRole)))
             continue;
         if (home.listsMember(other.endpoint))
-            listsAnother = true;
+            listsAnotherNode = true;
         else
-            missing.append(&other);
+            unlistedNodes.append(&other);
     }
-    for (const HomeReading *other : std::as_const(missing))
+    for (const HomeReading *other : std::as_const(unlistedNodes))
         state.addIssue(home, listPlace,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
                             .arg(home.id, other->id, other->endpoint),
-                        listsAnother ? Text::tr("It finds that node only through others.")
-                                     : Text::tr("It lists no other node at all."),
+                        listsAnotherNode ? Text::tr("It finds that node only through others.")
+                                         : Text::tr("It lists no other node at all."),
                         Text::tr("Add the member"),
-                        listsAnother ? Severity::Warning : Severity::Error});
+                        listsAnotherNode ? Severity::Warning : Severity::Error});
 }
 
 } // namespace
@@ -124,11 +129,11 @@ void checkMemberList(ImportState &state, const HomeReading &home,
 void importMembers(ImportState &state)
 {
     const bool isCustomMembership = std::ranges::any_of(state.homes, &Home::hasCustomMembership) &&
-                                    isUnanimous(state.observe(u"clustering.scheme"_s));
+                                    isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
     if (isCustomMembership || !state.quorumMember.isEmpty())
         state.plan.cluster.membership = Membership::Keep;
-    const auto wellKnownRole =
-        std::ranges::find_if(allRoles(), [&](Role role) { return areWellKnown(role, state); });
+    const auto wellKnownRole = std::ranges::find_if(
+        allRoles(), [&](Role role) { return areWellKnownMembers(role, state); });
     if (wellKnownRole != allRoles().end())
         state.plan.cluster.wellKnownMembers = *wellKnownRole;
     QSet<QString> knownEndpoints{state.quorumMember};

@@ -6,7 +6,8 @@ namespace das {
 
 namespace {
 
-/// Records the first element along the XML path of `place` that occurs more than once.
+/// Checks whether an XML element on the path to a setting occurs more than once, and adds the first
+/// such element to `home.duplicateElements`.
 void findDuplicateElements(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
     const XmlPath path = parseXmlPath(place.op.location).value_or(XmlPath());
@@ -27,7 +28,8 @@ void findDuplicateElements(PackFiles &files, const EditTemplate &place, HomeRead
     }
 }
 
-/// Records the lines in which the Spark key of `place` runs into its value without a separator.
+/// Finds lines of Spark's configuration in which the space between a key and its value is missing,
+/// and adds them to `home.unseparatedSparkKeys`.
 void findUnseparatedSparkKeys(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
     const PackDocument &file = files.document(place.path, place.kind);

@@ -20,17 +20,17 @@ struct HomeReading : Home {
     QString path = {};
     QString endpoint = {}; ///< The "host:port" under which other members should list the node.
     const Snapshot *snapshot = nullptr;
-    QHash<QString, HomeValue> values = {}; ///< The values found, keyed by the profile's edit ID.
-    /// The Spark keys that are not separated from their values.
-    QList<HomeValue> unseparatedSparkKeys =
-        {}; ///< keys of Spark's settings without a blank behind them
+    /// The values in the configuration files, keyed by setting ID, such as "clustering.port".
+    QHash<QString, HomeValue> values = {};
+    /// The keys in Spark's configuration that lack the space between key and value.
+    QList<HomeValue> unseparatedSparkKeys = {};
     QList<RepeatedElement> duplicateElements = {};
     std::optional<Roles> declaredRoles = {};
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackSurvey survey = {};
 
-    /// Returns the value found for the profile edit with this ID.
+    /// Returns the node's value for the setting with the ID `editId`, such as "clustering.port".
     HomeValue valueFor(const QString &editId) const { return values.value(editId); }
     QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
@@ -39,11 +39,11 @@ struct HomeReading : Home {
 };
 
 /// The value that one installation folder has for a setting.
-struct Observation {
+struct NodeValue {
     const HomeReading *home = nullptr;
     HomeValue value;
 };
-using Observations = QList<Observation>;
+using NodeValues = QList<NodeValue>;
 
 /// The texts and severity of an issue, before it is assigned to a node and a file position.
 struct IssueDraft {
@@ -57,16 +57,19 @@ struct IssueDraft {
 /// The working state that all steps of the import read and extend.
 struct ImportState : ImportedCluster {
     const ProductProfile &profile;
-    /// The installation folders. Unconfigured ones are removed after roles have been assigned.
+    /// The installation folders being imported. Folders that still have only original files are
+    /// removed from this list once the roles have been assigned.
     QList<HomeReading> homes = {};
     /// The file and line from which each plan value was read, keyed by its key in the plan.
     QMap<QString, Place> places = {};
-    /// The index in `issues` of each reported mismatch, keyed by the issue ID, the found value, the
-    /// majority value and the node ID.
+    /// The index in `issues` of each reported disagreement between nodes, so that repetitions can
+    /// be merged. The key consists of issue ID, found value, majority value and node ID.
     QHash<QStringList, qsizetype> issueIndexByMismatch{};
-    /// The file positions that are mentioned in the issue of another position.
-    QList<Place> mergedPlaces = {};
-    /// The "host:port" of a quorum-only member that is not in the plan, or empty if there is none.
+    /// The file positions that have no issue of their own, because an existing issue lists them as
+    /// "Also in FILE, line N".
+    QList<Place> placesMergedIntoIssues = {};
+    /// The "host:port" of an extra server that joins the cluster only to provide a majority
+    /// (quorum), and is therefore left out of the plan. Empty if there is none.
     QString quorumMember = {};
 
     /// Adds an issue for a node at the given file position.
@@ -74,24 +77,26 @@ struct ImportState : ImportedCluster {
     /// Returns true if an issue already mentions this file position.
     bool isReported(const Place &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
-    Observations observe(const QString &editId) const;
+    NodeValues collectNodeValues(const QString &editId) const;
     /// Returns the majority value and adds an issue for each node that has a different one.
     /// `settingName` is a display name such as "the cluster domain". `planKey` is the setting's key
     /// in the plan, or empty if it has none.
-    HomeValue resolveByMajority(const Observations &observations, const QString &issueId,
+    HomeValue resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
                                 const QString &settingName, const QString &planKey = {});
-    /// Adds a row to `settings` for each distinct value that is neither empty nor `defaultValue`.
-    void addToSummary(const QString &settingName, const Observations &observations, bool isPlanned,
+    /// Adds rows to the import summary (`settings`): one for each distinct value that the nodes
+    /// have for a setting. Skips empty values and `defaultValue`.
+    void addToSummary(const QString &settingName, const NodeValues &nodeValues, bool isPlanned,
                       const QString &defaultValue = {});
 };
 
 /// Returns the most frequent value, preferring the first on a tie, or an empty value for no input.
-HomeValue majorityOf(const Observations &observations);
-/// Returns true if there is at least one observation and all observations have the same value.
-bool isUnanimous(const Observations &observations);
-/// Returns the issue for a datasource that uses an embedded H2 database. It is an error if other
-/// nodes must read that database (`isShared`), and a warning otherwise.
-IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source, bool isShared);
+HomeValue majorityOf(const NodeValues &nodeValues);
+/// Returns true if the list is not empty and all nodes in it have the same value.
+bool isUnanimous(const NodeValues &nodeValues);
+/// Returns the issue for a datasource that uses an embedded H2 database. The issue is an error if
+/// other nodes must be able to read that database, and a warning otherwise.
+IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source,
+                                 bool isNeededByOtherNodes);
 
 // The following functions are the steps of the import, in the order in which they run.
 
@@ -106,7 +111,8 @@ void assignNodeIds(QList<HomeReading> &homes);
 /// Roles are set by the start command, which is not stored in the installation folder. They are
 /// therefore inferred from Java options, node IDs and role-specific settings.
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
-/// Fills the plan's settings by reading each value from the place where the profile would write it.
+/// Fills the plan's settings from the nodes' configuration files. Each value is read from the
+/// location to which a deployment would write it.
 void importSettings(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);
@@ -114,8 +120,9 @@ void importDatabases(ImportState &state);
 void importMembers(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
 void checkHomes(ImportState &state);
-/// Reports the values that a deployment of the plan would change, unless they are reported already.
-/// A difference is an error if the profile edit has an issue ID, and a hint otherwise.
+/// Reports each configuration value that deploying the imported plan would change, unless it has
+/// been reported already. The issue is an error if the product profile defines an issue ID for that
+/// setting, and a hint otherwise.
 void reportPlannedChanges(ImportState &state);
 
 } // namespace das

@@ -22,14 +22,14 @@ QString toNodeId(const QString &folder)
 /// with "wso2" is rejected, because it names the product rather than the node.
 bool areUsableNodeIds(const QStringList &names)
 {
-    QSet<QString> seen;
+    QSet<QString> seenNames;
     for (const QString &name : names)
-        seen.insert(name.toLower());
-    const bool isProductName = names.size() == 1 && seen.cbegin()->startsWith("wso2"_L1);
-    return seen.size() == names.size() && !seen.contains(QString()) && !isProductName;
+        seenNames.insert(name.toLower());
+    const bool isProductName = names.size() == 1 && seenNames.cbegin()->startsWith("wso2"_L1);
+    return seenNames.size() == names.size() && !seenNames.contains(QString()) && !isProductName;
 }
 
-std::optional<Roles> rolesByName(const QString &id)
+std::optional<Roles> rolesFromNodeId(const QString &id)
 {
     const QString name = id.toLower().replace("analyser"_L1, "analyzer"_L1);
     Roles roles;
@@ -46,8 +46,8 @@ bool hasSparkSettings(const HomeReading &home)
            (count.isThere && count.text != "1"_L1);
 }
 
-/// Returns true if the configuration suggests a receiver: HA mode is enabled, even if an earlier
-/// mode overrides it, or the node uses Storm, where any node may receive events.
+/// Returns true if the node is probably an event receiver. This is assumed if the event processor's
+/// high-availability mode is enabled, or if the node uses Apache Storm.
 bool looksLikeReceiver(const HomeReading &home)
 {
     return home.isHaWorker || home.names.usesStorm ||
@@ -74,12 +74,15 @@ void guessRoles(QList<HomeReading> &homes)
     }
 }
 
-/// Returns true if the nodes form a minimum HA pair: two nodes without distinct roles that both
-/// have HA mode, or that both have Spark settings and either declared roles or HA mode on one.
+/// Returns true if the nodes match WSO2's "minimum high availability" pattern: two nodes that may
+/// each have all roles.
+///
+/// Both nodes must have HA mode enabled. If both have Spark settings, it is enough that one has HA
+/// mode or that the roles of both are known.
 bool isMinimumHaPair(const QList<HomeReading> &homes)
 {
     const auto mayHaveAllRoles = [](const HomeReading &home) {
-        return home.declaredRoles ? home.declaredRoles == kAllRoles : !rolesByName(home.id);
+        return home.declaredRoles ? home.declaredRoles == kAllRoles : !rolesFromNodeId(home.id);
     };
     const auto haNodeCount = std::ranges::count_if(homes, looksLikeReceiver);
     const auto hasDeclaredRoles = [](const HomeReading &home) {
@@ -91,12 +94,12 @@ bool isMinimumHaPair(const QList<HomeReading> &homes)
              (haNodeCount == 1 || std::ranges::all_of(homes, hasDeclaredRoles))));
 }
 
-/// Returns the roles implied by the Java options of the running server, or else of the start
-/// script.
+/// Derives a node's roles from the Java options that disable roles. The options come from the
+/// running server, or else from its start script (facts: launcher, role options).
 ///
-/// The last occurrence of an option counts, and no option disables the dashboard
-/// (facts: launcher, role options). Returns nullopt for a stopped server without such options.
-std::optional<Roles> rolesByOptions(const HomeReading &home, const ProductProfile &profile)
+/// If an option is repeated, its last value counts. Returns nullopt for a stopped server without
+/// such options.
+std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const ProductProfile &profile)
 {
     const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
     Roles roles = kAllRoles;
@@ -139,7 +142,7 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
 {
     for (HomeReading &home : homes)
         home.declaredRoles =
-            home.declaredRoles ? home.declaredRoles : rolesByOptions(home, profile);
+            home.declaredRoles ? home.declaredRoles : rolesFromJavaOptions(home, profile);
     if (profile.patterns.contains(Pattern::MinimumHa) && isMinimumHaPair(homes)) {
         for (HomeReading &home : homes)
             home.roles = kAllRoles;
@@ -147,12 +150,13 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
     }
     for (HomeReading &home : homes) {
         const std::optional<Roles> knownRoles =
-            home.declaredRoles ? home.declaredRoles : rolesByName(home.id);
+            home.declaredRoles ? home.declaredRoles : rolesFromNodeId(home.id);
         home.rolesAreKnown = knownRoles.has_value();
         home.roles = knownRoles.value_or(Roles());
     }
     guessRoles(homes);
-    // No flag disables the dashboard, so the last node gets that role if no other node has it.
+    // The dashboard role cannot be detected from Java options, so the last node gets that role if
+    // no other node has it.
     Roles coveredRoles;
     for (const HomeReading &home : std::as_const(homes))
         coveredRoles |= home.roles;

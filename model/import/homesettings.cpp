@@ -19,7 +19,8 @@ void importValue(ImportState &state, const QString &planKey, const HomeValue &fo
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
     if (const QVariant value = valueFromText(found.text, currentPlanValue); value.isValid())
         return setValueAt(state.plan, planKey, value);
-    // Validation rejects -1, which prevents the default value from being deployed unnoticed.
+    // Store -1 for an unreadable number, so that validation fails. Otherwise the plan would keep
+    // its default value and deploy it unnoticed.
     if (currentPlanValue.value.typeId() == QMetaType::Int)
         setValueAt(state.plan, planKey, -1);
     state.issues.append(
@@ -29,33 +30,33 @@ void importValue(ImportState &state, const QString &planKey, const HomeValue &fo
          Fix{Text::tr("Correct it there, or enter it in the plan")}, found.place});
 }
 
-void importMajorityValue(ImportState &state, const QString &planKey,
-                         const Observations &observations, const QString &issueId,
-                         const QString &settingName)
+void importMajorityValue(ImportState &state, const QString &planKey, const NodeValues &nodeValues,
+                         const QString &issueId, const QString &settingName)
 {
-    state.addToSummary(settingName, observations, true);
-    if (!observations.isEmpty())
+    state.addToSummary(settingName, nodeValues, true);
+    if (!nodeValues.isEmpty())
         importValue(state, planKey,
-                    state.resolveByMajority(observations, issueId, settingName, planKey));
+                    state.resolveByMajority(nodeValues, issueId, settingName, planKey));
 }
 
 void importPerNodeValue(ImportState &state, const QString &key, const QString &editId)
 {
-    for (const Observation &observation : state.observe(editId)) {
-        const QString planKey = observation.home->nodeKey() + u'/' + key;
+    for (const NodeValue &nodeValue : state.collectNodeValues(editId)) {
+        const QString planKey = nodeValue.home->nodeKey() + u'/' + key;
         const std::optional<PlanValue> planValue = valueAt(state.plan, planKey);
         if (planValue && !state.places.contains(planKey)) {
-            importValue(state, planKey, observation.value);
-            state.addToSummary(Text::tr(planValue->setting->label), {observation}, true);
+            importValue(state, planKey, nodeValue.value);
+            state.addToSummary(Text::tr(planValue->setting->label), {nodeValue}, true);
         }
     }
 }
 
-/// Imports the value at one place of the profile. An edit that writes "${spark.masterCount}"
-/// supplies the setting "spark/masterCount", and the first such edit wins. Any other place is
-/// listed in the summary if it has a display name, and compared across nodes if it also has an
-/// issue ID.
-void importPlace(ImportState &state, const EditTemplate &place)
+/// Imports one setting by reversing the profile's rule for writing it. For example, a rule that
+/// writes "${spark.masterCount}" supplies the plan's value "spark/masterCount".
+///
+/// A setting that the plan does not store is listed in the import summary if it has a display name.
+/// It is compared across the nodes if it has an issue ID.
+void importProfileSetting(ImportState &state, const EditTemplate &place)
 {
     static const QRegularExpression setting(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
     const QRegularExpressionMatch name = setting.match(place.op.value);
@@ -65,20 +66,22 @@ void importPlace(ImportState &state, const EditTemplate &place)
     if (key.startsWith("node/"_L1))
         return importPerNodeValue(state, name.captured(2), place.op.id);
     if (valueAt(state.plan, key) && !state.places.contains(key))
-        return importMajorityValue(state, key, state.observe(place.op.id), issueId, settingName);
-    const Observations observations =
-        place.what.isEmpty() ? Observations() : state.observe(place.op.id);
-    state.addToSummary(settingName, observations, !place.op.reason.isEmpty(),
+        return importMajorityValue(state, key, state.collectNodeValues(place.op.id), issueId,
+                                   settingName);
+    const NodeValues nodeValues =
+        place.what.isEmpty() ? NodeValues() : state.collectNodeValues(place.op.id);
+    state.addToSummary(settingName, nodeValues, !place.op.reason.isEmpty(),
                        place.op.defaultValue.value_or(QString()));
     if (!place.issue.isEmpty())
-        state.resolveByMajority(observations, issueId, settingName);
+        state.resolveByMajority(nodeValues, issueId, settingName);
 }
 
-/// Imports the settings that no edit writes literally, such as the kind of event store.
+/// Imports the plan settings that do not appear literally in the configuration files and must be
+/// inferred, such as the kind of event store.
 void importDerivedSettings(ImportState &state)
 {
     const auto majorityValue = [&state](const QString &editId) {
-        return majorityOf(state.observe(editId));
+        return majorityOf(state.collectNodeValues(editId));
     };
     const HomeValue sync = majorityValue(u"sync.enabled"_s);
     importValue(state, u"deploymentSync/kind"_s,
@@ -88,28 +91,28 @@ void importDerivedSettings(ImportState &state)
     const QString target = majorityValue(u"registry.mount.config.target"_s).text;
     if (target != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())
         state.plan.registry.configPath = target;
-    const Observations kinds = state.observe(u"registry.mount.governance.kind"_s) +
-                               state.observe(u"registry.mount.config.kind"_s);
-    if (isUnanimous(kinds) && kinds.first().value.text == "virtual"_L1)
+    const NodeValues mountKinds = state.collectNodeValues(u"registry.mount.governance.kind"_s) +
+                                  state.collectNodeValues(u"registry.mount.config.kind"_s);
+    if (isUnanimous(mountKinds) && mountKinds.first().value.text == "virtual"_L1)
         state.plan.registry.mount = MountKind::Virtual;
-    Observations masters = state.observe(u"spark.master"_s);
-    for (Observation &observation : masters)
-        observation.value.text =
-            isExternalSpark(observation.value.text) ? observation.value.text : QString();
+    NodeValues masters = state.collectNodeValues(u"spark.master"_s);
+    for (NodeValue &nodeValue : masters)
+        nodeValue.value.text =
+            isExternalSpark(nodeValue.value.text) ? nodeValue.value.text : QString();
     importMajorityValue(state, u"spark/master"_s, masters, u"import.spark.external"_s,
                         Text::tr("the external Spark master"));
 }
 
-/// Imports the use of Secure Vault and lists non-default pool sizes. One aliased password is enough
-/// to detect the vault, because the plan determines which passwords go into it.
+/// Detects whether the nodes use Secure Vault, and adds non-default connection pool sizes to the
+/// import summary. A node counts as using the vault if any datasource password has a vault alias.
 void importDatasourceSettings(ImportState &state)
 {
-    Observations vaultUsage;
-    QMap<QString, Observations> pools;
+    NodeValues vaultUsage;
+    QMap<QString, NodeValues> poolSizesByDatasource;
     for (const HomeReading &home : std::as_const(state.homes)) {
         HomeValue usesVault{valueToText(false), home.sources.value(0).place};
         for (const DataSource &source : home.sources) {
-            pools[source.name].append(
+            poolSizesByDatasource[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
             if (!source.alias.isEmpty())
                 usesVault = {valueToText(true), source.place};
@@ -118,18 +121,18 @@ void importDatasourceSettings(ImportState &state)
     }
     importMajorityValue(state, u"cluster/secureVault"_s, vaultUsage, u"import.vault.use"_s,
                         Text::tr("the use of Secure Vault"));
-    for (const auto &[name, observations] : pools.asKeyValueRange())
-        state.addToSummary(Text::tr("the largest pool of %1").arg(name), observations, false,
+    for (const auto &[name, nodeValues] : poolSizesByDatasource.asKeyValueRange())
+        state.addToSummary(Text::tr("the largest pool of %1").arg(name), nodeValues, false,
                            u"50"_s);
 }
 
 /// Imports the node that commits artifacts to Subversion, and reports any further one. Exactly one
 /// node may commit (facts: subversion, synchronizer).
-void importCommitterNode(ImportState &state)
+void importSvnCommitterNode(ImportState &state)
 {
     QString &committer = state.plan.deploymentSync.autoCommitNode;
     const QString key = u"deploymentSync/autoCommitNode"_s;
-    for (const auto &[home, commits] : state.observe(u"sync.autoCommit"_s)) {
+    for (const auto &[home, commits] : state.collectNodeValues(u"sync.autoCommit"_s)) {
         if (commits.text == "true"_L1 && !committer.isEmpty())
             state.addIssue(*home, commits.place,
                            {u"import.sync.commit"_s,
@@ -149,17 +152,18 @@ void importSettings(ImportState &state)
     const Facts product = flagFactsFor(state.profile, {}, {});
     for (const EditTemplate &place : state.profile.places) {
         if (product.satisfies(place.when.split(u' ').filter(u"product."_s).join(u' ')))
-            importPlace(state, place);
+            importProfileSetting(state, place);
     }
     importDerivedSettings(state);
     importDatasourceSettings(state);
-    importCommitterNode(state);
+    importSvnCommitterNode(state);
     for (const HomeReading &home : std::as_const(state.homes)) {
         NodePlan &node = state.plan.nodes[home.nodeIndex];
         // Ignore the product's default heap size and any size below the plan's minimum.
         if (node.heapSize == state.profile.traits.heapSize || megabytesOf(node.heapSize) < 256)
             node.heapSize.clear();
-        // Before a container starts, only its HA settings contain the node's real address.
+        // A node in a container image has a loopback cluster address until it starts, so take its
+        // real address from its high-availability settings.
         if (home.names.setsAddressAtStartup && home.isHaWorker)
             node.ip = home.valueFor(u"ha.eventSync"_s).text;
     }

@@ -24,22 +24,23 @@ tl::unexpected<UnsupportedHome> unsupportedHomeError(const Error &error,
     return tl::unexpected(UnsupportedHome{error, true, candidates});
 }
 
-/// The plan that is stored in a backup. The JSON text is kept so that it is parsed only once.
+/// Caches the plan that a deployment saved in a node's backup. The JSON text is kept to recognize
+/// the same plan on other nodes without parsing it again.
 struct DeployedPlan {
     QByteArray json;
     ClusterPlan plan;
 };
 
-/// Reads the node's roles from the plan stored with the latest backup in its installation folder.
-/// `planCache` holds the last JSON text and its parsed plan, which the nodes usually share.
+/// Reads the node's roles from the plan that the latest deployment saved in the node's backup
+/// folder. `planCache` avoids parsing the same plan again for each node.
 void readDeployedRoles(HomeReading &home, DeployedPlan &planCache)
 {
-    QList<BackupSet> sets = backupSets(home.survey.path).value_or(QList<BackupSet>());
-    sets.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
-    if (sets.isEmpty())
+    QList<BackupSet> backups = backupSets(home.survey.path).value_or(QList<BackupSet>());
+    backups.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
+    if (backups.isEmpty())
         return;
     const QByteArray json =
-        readRegularFile(sets.last().folder() + u'/' + kSetPlan).value_or(QByteArray());
+        readRegularFile(backups.last().folder() + u'/' + kSetPlan).value_or(QByteArray());
     if (json != planCache.json)
         planCache = {json, planFromJson(json, {}).value_or(ClusterPlan())};
     const auto node = std::ranges::find(planCache.plan.nodes, home.endpoint, &NodePlan::endpoint);
@@ -47,8 +48,9 @@ void readDeployedRoles(HomeReading &home, DeployedPlan &planCache)
         home.declaredRoles = node->roles;
 }
 
-/// Removes a cluster member that shares no database and only serves the quorum
-/// (facts: clustering, split brain). As a node of the plan, it would receive index shards.
+/// Excludes from the import a server that only provides the cluster's majority (quorum) and uses
+/// only embedded databases (facts: clustering, split brain). If the plan included that server, it
+/// would be given a share of the search index.
 void excludeQuorumMember(ImportState &state)
 {
     const auto member = std::ranges::find_if(state.homes, [](const HomeReading &home) {
@@ -66,8 +68,9 @@ void excludeQuorumMember(ImportState &state)
     state.homes.erase(member);
 }
 
-/// Adds a node to the plan for each installation folder and returns the surveys for validate().
-/// A folder that still has its original files is reported and excluded from the later steps.
+/// Adds a node to the plan for each installation folder, and returns the folders' inspection
+/// results, which validate() needs. An unconfigured folder is reported and skipped by the later
+/// steps.
 PackSurveys addNodes(ImportState &state)
 {
     assignNodeIds(state.homes);
@@ -108,7 +111,8 @@ void addValidationIssues(ImportState &state, const PackSurveys &surveys)
                    (other.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
         };
         issue.place = state.places.value(issue.where, state.places.value(node + u"/home"_s));
-        // The imported folders may be copies whose originals have the same path on every host.
+        // Different folder paths cause only a warning here. The imported folders may be local
+        // copies, while the real installation folders have the same path on every host.
         if (issue.id == "spark.symbolic-link.missing"_L1 && needsPack(state.plan)) {
             issue.severity = Severity::Warning;
             issue.fix = {
@@ -126,7 +130,7 @@ void handleStandaloneServer(ImportState &state)
     const HomeReading &home = state.homes.first();
     if (state.plan.nodes.size() > 1 || home.isHaWorker || home.isClustered)
         return;
-    // With a loopback address, the server remains standalone.
+    // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
     static const QRegularExpression standaloneIssueIds(

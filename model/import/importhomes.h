@@ -14,7 +14,8 @@
 
 namespace das {
 
-/// An installation folder or snapshot that has been opened for import.
+/// A node's installation folder, or a snapshot file with a copy of its configuration, that has been
+/// opened for import.
 struct OpenedHome {
     QString path; ///< The absolute path of the installation folder or snapshot file.
     std::unique_ptr<PackSource> pack;
