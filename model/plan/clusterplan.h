@@ -106,8 +106,8 @@ struct DatabaseConnection {
     bool operator==(const DatabaseConnection &) const = default;
 };
 
-/// Describes the database for one purpose, such as the user store. An empty user or URL is derived
-/// from the database's connection.
+/// Describes one database of the cluster, such as the user database. If its user or URL is empty,
+/// the value is taken from the DatabaseConnection that it refers to.
 struct Database {
     /// True if the nodes keep using the embedded H2 file database of the product pack.
     bool isEmbedded = false;
@@ -130,7 +130,7 @@ struct Database {
     bool operator==(const Database &) const = default;
 };
 
-/// Holds the cluster's databases, one per purpose. sharedDatabases() describes each shared one.
+/// Holds all databases of the cluster. sharedDatabases() describes those that every node uses.
 struct Databases {
     Database users;
     Database registry;
@@ -144,8 +144,8 @@ struct Databases {
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
-    /// The common settings of all local registries.
-    /// NodePlan::database has each node's database name.
+    /// The settings that are common to the nodes' local registry databases. Each node has its own
+    /// such database, whose name is in NodePlan::database.
     Database local;
     QJsonObject unknownKeys;
 
@@ -237,7 +237,8 @@ struct NodePlan {
     QString id;
     Roles roles;
     QString ip;
-    /// The Hazelcast cluster port. The port offset does not apply to it (facts: clustering, port).
+    /// The Hazelcast port for cluster communication. The node's port offset is not added to it
+    /// (facts: clustering, port).
     int port = 4000;
     int portOffset = 0;
     /// The maximum Java heap size in -Xmx syntax, such as "4g". Empty keeps the launcher's value.
@@ -253,16 +254,16 @@ struct NodePlan {
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// The path of a snapshot of the node's current files (see pack/snapshot.h). If set, the node's
-    /// configuration is computed from the snapshot instead of the product pack.
+    /// The path of a snapshot file, which is a copy of the node's current configuration files (see
+    /// pack/snapshot.h). If set, changes are based on that copy instead of the product pack.
     QString snapshot;
-    /// The ID of the node whose configuration, keystores and jars this node receives while it still
-    /// has only original files. The plan file calls this key "like".
+    /// The ID of an existing node from which this node copies its configuration, keystores and jars
+    /// when it is first set up. The plan file calls this key "like".
     QString templateNodeId;
     QJsonObject unknownKeys;
 
-    /// Returns the path at which this computer looks for the node's files: the snapshot if the node
-    /// has one, otherwise the installation folder.
+    /// Returns the path from which this computer reads the node's configuration: the snapshot file
+    /// (a saved copy) if the node has one, otherwise the installation folder.
     const QString &filesPath() const { return snapshot.isEmpty() ? home : snapshot; }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
@@ -275,8 +276,8 @@ struct NodePlan {
 struct ClusterPlan {
     QString product; ///< The ID of a ProductProfile, such as "wso2das-3.1.0".
     Pattern pattern = Pattern::FullyDistributed;
-    QString source; /// A free-form note for readers of the plan. It is not written to any
-                    /// configuration file.
+    /// The path of the product pack (the zip from WSO2, or its unpacked folder).
+    QString source;
     QList<DatabaseConnection> connections{DatabaseConnection()};
     Databases databases;
     RegistryPlan registry;
@@ -323,7 +324,8 @@ bool isExternalSpark(const QString &master);
 /// rather than one of the plain jars of the public SVNKit release.
 bool isSvnKitBundle(const QString &path);
 
-/// Returns true if the plan needs a product pack: it has no nodes yet, or a node has no snapshot.
+/// Returns true if the plan needs the product pack (the zip from WSO2). It does unless it has nodes
+/// and each of them has a snapshot, which is a saved copy of its configuration files.
 bool needsPack(const ClusterPlan &plan);
 
 } // namespace das

@@ -11,7 +11,8 @@
 
 namespace das {
 
-/// The purpose key of the local registry, the only database that the nodes do not share.
+/// The key of the local registry under "databases" in the plan file. The local registry is the only
+/// database that each node has for itself.
 inline const QString kLocalKey = u"local"_s;
 /// The registry paths at which every node mounts the shared registry
 /// (facts: registry, shared registry).
@@ -34,8 +35,8 @@ enum class Presence : quint8 {
     Required,
     Optional,
     IfSet, ///< The key is optional, and is written only if its value differs from the default.
-    /// The key is required only if the "kind" key of the same JSON object has the first of its
-    /// allowed values: "hbase" for the event store, "svn" for the deployment synchronizer.
+    /// The key is required only for an event store of the kind "hbase" or a deployment synchronizer
+    /// of the kind "svn". In both cases this is the first allowed value of "kind".
     RequiredForFirstKind,
 };
 
@@ -44,8 +45,8 @@ enum class Presence : quint8 {
 /// To add a shared database, add a member to Databases and a row to sharedDatabases(). Then extend
 /// home/home.cpp, which finds the database's datasource in an installation folder.
 struct SharedDatabase {
-    /// The purpose key, such as "registry". It identifies the database in the plan file and in the
-    /// placeholders of profiles.
+    /// The key that identifies the database, such as "registry". It is used in the plan file and in
+    /// the template variables of product profiles.
     QLatin1StringView key;
     Database Databases::*member;
     /// The database name that WSO2's guides use, such as "regdb".
@@ -57,7 +58,7 @@ struct SharedDatabase {
     /// An English description for generated files, such as "registry that all nodes mount".
     QLatin1StringView purpose;
     TableSource tables = TableSource::ServerScript;
-    /// The name of the file in which the profiles edit the database's datasource.
+    /// The name of the configuration file that defines the database's datasource.
     QLatin1StringView datasourceFile{"master-datasources.xml"};
     /// The default name of the datasource. Empty if the name depends on the product version.
     QLatin1StringView datasourceName = {};
@@ -76,7 +77,7 @@ struct SharedDatabase {
     bool existsInProduct(const QString &product) const;
     /// Returns true if `plan` needs this database on a database server.
     bool isNeededBy(const ClusterPlan &plan) const;
-    /// Returns the plan key of the database's name, such as "databases/registry/name".
+    /// Returns the path of the database's name in the plan file, such as "databases/registry/name".
     QString nameKey() const;
 };
 /// Returns the descriptions of all shared databases, in the order of the plan file.
@@ -84,11 +85,11 @@ std::span<const SharedDatabase> sharedDatabases();
 
 /// Returns the plan key of one setting of `connection`, such as "connections/main/port".
 QString connectionKey(const DatabaseConnection &connection, QLatin1StringView value);
-/// Returns the plan key of one setting of the first connection, with a wildcard in place of the
-/// connection's name: "connections/*/port".
+/// Returns a path such as "connections/*/port", which addresses one setting of the plan's first
+/// connection. The "*" stands for that connection's name.
 QString connectionKey(QLatin1StringView value);
-/// Returns `key` with the name of the first connection replaced by the wildcard "*". Returns any
-/// other key unchanged.
+/// Replaces the name of the plan's first connection in `key` with "*". For example,
+/// "connections/main/port" becomes "connections/*/port". Returns any other key unchanged.
 QString withConnectionWildcard(const ClusterPlan &plan, const QString &key);
 
 /// Returns the database of the node's local registry: Databases::local combined with the node's
@@ -107,8 +108,8 @@ QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connecti
 /// A connection with the same server and user as the first connection falls back to its password.
 std::optional<QString> passwordOf(const ClusterPlan &plan, const Secrets &secrets,
                                   const DatabaseConnection &connection);
-/// Returns `secrets` adapted to the result of planForConnection(): the password of `connection` is
-/// stored under the name of the first connection's password.
+/// Returns the passwords to use with the single-connection plan from planForConnection(). Because
+/// `connection` is the first connection there, its password is stored as kDatabasePasswordName.
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
@@ -116,10 +117,11 @@ QStringList databasePasswordNames(const ClusterPlan &plan);
 /// Returns the password name for a database that has its own database user, such as
 /// "databases.users.password". `purpose` is a SharedDatabase::key or kLocalKey.
 QString databasePasswordName(const QString &purpose);
-/// Returns the password names of the shared databases whose user differs from their connection's
-/// user. These passwords are optional; the fallback is the connection's password.
+/// Returns the password names, such as "databases.users.password", of the databases that have their
+/// own database user. These passwords are optional and default to the connection's password.
 QStringList extraUserPasswordNames(const ClusterPlan &plan);
-/// Returns the plan key under which a password is reported, such as "connections/*/password".
+/// Converts a password name into the setting path that issues use to refer to it. For example,
+/// "databases.users.password" becomes "databases/users/password".
 QString passwordKey(const QString &passwordName);
 /// Returns the name of the database on its server. On Oracle, where each database is a user, the
 /// name defaults to the user name.

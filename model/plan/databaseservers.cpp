@@ -34,12 +34,12 @@ struct ExpandedPlan {
             });
         if (existing != plan.connections.end())
             return existing->name;
-        // A connection without host or URL only supplies the user.
-        // Fill it in instead of adding one.
-        const auto baseEntry =
+        // If the base connection names no server yet, reuse it for this server instead of adding
+        // another connection.
+        const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
-        if (baseEntry->host.isEmpty() && baseEntry->url.isEmpty())
-            return (*baseEntry = server).name;
+        if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
+            return (*baseConnectionInPlan = server).name;
         while (std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
                plan.connections.end())
             name += "-url"_L1;
@@ -94,7 +94,8 @@ ExpandedPlan expandUrlServers(const ClusterPlan &plan)
     return expanded;
 }
 
-/// Sets the user and password of a server that appears only in a URL to those of `urlDatabase`.
+/// Sets the credentials for a database server that has no connection in the plan. They are taken
+/// from `urlDatabase`, the database whose JDBC URL names that server.
 void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &urlDatabase,
                           DatabaseServer &server)
 {
@@ -167,17 +168,17 @@ QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
 {
-    QStringList coveredTypes;
+    QStringList seenServerTypes;
     for (const DatabaseConnection &connection : plan.connections) {
         if (!connection.driverJar.isEmpty())
-            coveredTypes.append(connection.type->name);
+            seenServerTypes.append(connection.type->name);
     }
     QList<DatabaseConnection> connections;
     for (const DatabaseConnection &connection : plan.connections) {
-        if (coveredTypes.contains(connection.type->name) ||
+        if (seenServerTypes.contains(connection.type->name) ||
             !unsupportedScheme(plan, connection).isEmpty())
             continue;
-        coveredTypes.append(connection.type->name);
+        seenServerTypes.append(connection.type->name);
         connections.append(connection);
     }
     return connections;

@@ -11,20 +11,20 @@ namespace das {
 /// Use the result to describe the servers to users, not to generate configuration files.
 ClusterPlan withConnectionsForUrls(const ClusterPlan &plan);
 
-/// The part of a plan and its passwords that concerns one database server.
-/// The plan has exactly one connection.
+/// One database server, described by a copy of the plan that is reduced to this server's connection
+/// and databases, and by the passwords to sign in with.
 struct DatabaseServer {
     ClusterPlan plan;
     Secrets secrets;
 };
 
-/// Returns every database server that the plan refers to in a connection or a JDBC URL. A server
-/// that appears only in a URL is assigned only the database password that the
-/// nodes would send to it.
+/// Returns every database server that the plan refers to in a connection or a JDBC URL. To avoid
+/// leaking passwords, a server named only in a URL gets just the password that the nodes would
+/// send.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
-/// Returns "jdbc:db2" or "jdbc:h2" if all shared databases of the connection have such URLs, or an
-/// empty string otherwise. The WSO2 products support these databases, but DAS Setup does not.
+/// Detects database types that the WSO2 products support but DAS Setup does not. Returns "jdbc:db2"
+/// or "jdbc:h2" if all cluster-wide databases of the connection have such URLs, or an empty string.
 QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or

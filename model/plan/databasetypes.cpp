@@ -141,10 +141,10 @@ constexpr StrictModeWorkaround kMySqlStrictMode{
     "case $(mysql -N -h %1 -P %2 -u %3 -e 'SELECT VERSION()') in\n"
     "5.[0-6].* | *MariaDB*)\n%4\n;;\n*)\n%5\n;;\nesac\n"_L1};
 
-// The MySQL row has the driver classes of Connector/J 5 and 8 (facts: databases, drivers). Its
-// default URL parameters disable TLS, because Connector/J 5.1 has no TLS version that current Java
-// accepts. They also allow retrieving MySQL 8's public key, and select UTF-8 for
-// non-Latin user names.
+// The supported database server types (facts: databases, drivers). MySQL's default URL parameters:
+// - disable TLS, because Connector/J 5.1 has no TLS version that current Java accepts;
+// - allow fetching the server's public key, which the sign-in to MySQL 8 needs;
+// - select UTF-8, so that user names may contain non-Latin letters.
 constexpr std::array kDatabaseTypes{
     DatabaseType{"mysql"_L1,
                  "MySQL"_L1,

@@ -62,14 +62,15 @@ struct StrictModeWorkaround {
     const char *strictVersions;
     /// The untranslated name of the server versions that accept zero dates.
     const char *lenientVersions;
-    /// A note for generated SQL on which of the scripts {newer} and {older} suits which version.
+    /// A comment for generated SQL that explains which table script suits which server version. The
+    /// placeholders {newer} and {older} are replaced with the two scripts.
     QLatin1StringView twoScriptsNote;
-    /// A note for generated SQL that the only script, {older}, must run with
-    /// strict mode turned off.
+    /// A comment for generated SQL if the product pack has only the older table script. It explains
+    /// that the script, inserted at {older}, must run with strict mode turned off.
     QLatin1StringView singleScriptNote;
     /// A shell snippet that selects a command by server version. The arguments are %1 host, %2
     /// port, %3 user, %4 the command for older servers and %5 the command for newer servers.
-    QLatin1StringView versionSwitch;
+    QLatin1StringView versionSwitchScript;
 };
 
 /// Describes where to download a jar that the product packs do not include.
@@ -117,8 +118,7 @@ struct DatabaseType {
     QLatin1StringView validationQuery;
     /// The opening and closing characters that quote an identifier in SQL.
     std::array<QChar, 2> quotes;
-    /// True if the server has one user (schema) per purpose instead of one
-    /// database, as Oracle does.
+    /// True if the server separates data by user (schema) instead of by database, as Oracle does.
     bool usesUserAsDatabase;
     /// The workaround for strict mode, or nullptr if all server versions accept the same scripts.
     const StrictModeWorkaround *strictMode;
@@ -189,9 +189,9 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
 /// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
-/// Returns `url` with the keystore password parameters of `previousUrl` appended, because a plan
-/// never stores them. Returns `url` unchanged if it has no parameters or is for
-/// another server type.
+/// Copies the keystore password parameters from the JDBC URL `previousUrl` to `url`. They would
+/// otherwise be lost, because a plan stores no passwords. Returns `url` unchanged if it has no
+/// parameters or is for another server type.
 QString withKeystorePasswords(QString url, const QString &previousUrl);
 /// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);

@@ -297,8 +297,9 @@ QString withKeystorePasswords(QString url, const QString &previousUrl)
 
 bool isEmbeddedUrl(const QString &url)
 {
-    // The original H2 URLs also set AUTO_SERVER, but with a path inside the installation folder.
-    // Only a TCP or SSL URL, or AUTO_SERVER with an absolute path, counts as a shared database.
+    // Matches H2 URLs that several nodes can open: a TCP or SSL URL, or AUTO_SERVER with an
+    // absolute path. WSO2's default URLs also set AUTO_SERVER, but their files are private to one
+    // node.
     static const QRegularExpression sharedH2Url(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
     return url.startsWith("jdbc:h2:"_L1) && !sharedH2Url.match(url).hasMatch();

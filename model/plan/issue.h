@@ -42,7 +42,7 @@ struct Issue {
     /// A stable identifier of the kind of issue, such as "cluster.port.shared".
     QString id;
     Severity severity = Severity::Error;
-    /// The plan key of the affected value, such as "nodes/1/port" or "cluster/domain".
+    /// The path of the affected value in the plan file, such as "nodes/1/port" or "cluster/domain".
     QString where = {};
     /// A one-line summary, such as "The cluster domain is missing".
     QString message;

@@ -132,8 +132,8 @@ private:
     int m_line = 1;
     const rapidjson::MemoryStream &m_stream;
     JsonNode m_root;
-    /// The stack of arrays and objects that are still open. Only the innermost one grows, so the
-    /// pointers remain valid.
+    /// The stack of JSON arrays and objects that are still being parsed. The pointers stay valid,
+    /// because elements are only ever appended to the innermost container.
     std::vector<JsonNode *> m_openContainers;
     QString m_errorMessage;
 };

@@ -21,8 +21,8 @@ QString childPath(const QString &path, const QString &key)
     return path.isEmpty() ? key : path + u'/' + key;
 }
 
-/// Collects the result of reading one plan file. Only the first error is kept, so the functions
-/// that read a part of the plan can continue with empty values and need not return errors.
+/// Records the first error found while reading a plan file. After an error, reading continues with
+/// empty values, so that the individual read functions need no error handling.
 class PlanReader {
 public:
     explicit PlanReader(QString file) : m_file(std::move(file)) {}
@@ -40,12 +40,12 @@ private:
     std::optional<Error> m_error;
 };
 
-/// The maximum number of nodes. Some rules compare all pairs of nodes, which takes
-/// seconds at this size.
+/// The maximum number of nodes in a plan. Some validation rules compare all pairs of nodes, which
+/// already takes seconds at this size.
 constexpr std::size_t kMaxNodes = 5000;
 
-/// Reads one JSON object of a plan file into a part of the plan, as a visitor for visitPart(). Keys
-/// that are never requested are collected by unknownKeys().
+/// Reads one JSON object of a plan file into the matching struct, such as a NodePlan. visitPart()
+/// calls this visitor for each member. unknownKeys() returns the JSON keys that were not read.
 class ObjectReader {
 public:
     ObjectReader(PlanReader &reader, const JsonNode &node, QString path)
@@ -121,8 +121,8 @@ public:
     {
         readObject(key, part, Presence::Required, readFields);
     }
-    /// Reads a JSON object that maps names to parts, in file order.
-    /// Records an error if it is empty.
+    /// Reads a JSON object of named entries, such as "connections", into a list in file order.
+    /// Records an error if the object is empty.
     template <typename Part>
     void namedObjects(QLatin1StringView key, QList<Part> &parts)
     {
@@ -273,21 +273,21 @@ void checkKeys(PlanReader &reader, const JsonNode &node, const QString &path)
 }
 
 /// Checks the "format" and "version" keys and returns the format version of the plan file.
-int readFormat(ObjectReader &root, const JsonNode &tree)
+int readFormatVersion(ObjectReader &root, const JsonNode &tree)
 {
     root.value("format"_L1, QString(), {u"das-setup-plan"_s});
-    constexpr int kVersion = 2;
-    const QVariant found = root.value("version"_L1, kVersion);
-    const int version = found.isValid() ? found.toInt() : kVersion;
-    if (version < 1 || version > kVersion)
+    constexpr int kCurrentVersion = 2;
+    const QVariant found = root.value("version"_L1, kCurrentVersion);
+    const int version = found.isValid() ? found.toInt() : kCurrentVersion;
+    if (version < 1 || version > kCurrentVersion)
         root.recordKeyError(u"version"_s, tree.member(u"version")->value,
                             Text::tr("%1 is not supported; this program supports versions up to %2")
                                 .arg(version)
-                                .arg(kVersion));
+                                .arg(kCurrentVersion));
     return version;
 }
 
-void readNamesOfVersion1(ObjectReader &names, ClusterPlan &plan)
+void readVersion1DatabaseNames(ObjectReader &names, ClusterPlan &plan)
 {
     const QString server = plan.connection().name;
     for (const SharedDatabase &shared : sharedDatabases()) {
@@ -314,8 +314,9 @@ void readVersion1(ObjectReader &root, ClusterPlan &plan)
             if (setting.presence != Presence::IfSet)
                 reader.readSetting(setting, &connection, setting.presence);
         }
-        reader.object("databases"_L1, plan.databases,
-                      [&plan](ObjectReader &names, auto &) { readNamesOfVersion1(names, plan); });
+        reader.object("databases"_L1, plan.databases, [&plan](ObjectReader &names, auto &) {
+            readVersion1DatabaseNames(names, plan);
+        });
     });
     visitPartsAfterDatabases(root, plan);
 }
@@ -340,8 +341,8 @@ void checkConnections(PlanReader &reader, const JsonNode &tree, const ClusterPla
     }
 }
 
-/// Records an error for text values that lack the only format that the products accept
-/// (facts: files, values).
+/// Records an error if the Spark master, the config registry path or HBase's znode parent has a
+/// format that the WSO2 products do not accept (facts: files, values).
 void checkValueFormats(PlanReader &reader, const JsonNode &tree)
 {
     struct ValueFormat {
@@ -376,7 +377,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     PlanReader reader(file);
     checkKeys(reader, *tree, {});
     ObjectReader root(reader, *tree, {});
-    const int version = readFormat(root, *tree);
+    const int version = readFormatVersion(root, *tree);
     ClusterPlan plan;
     // Read the event store first, because its kind determines which databases are required.
     root.object("eventStore"_L1, plan.eventStore);

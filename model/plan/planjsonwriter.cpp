@@ -94,8 +94,8 @@ public:
         m_writer.EndArray();
     }
 
-    /// Writes `part` as a JSON object: first `leadingMembers`, then the settings,
-    /// then unrecognized keys.
+    /// Writes one struct of the plan, such as a NodePlan, as a JSON object. `leadingMembers` come
+    /// first, then the struct's settings, then any unrecognized keys from the loaded file.
     void writeObject(const auto &part, const QJsonObject &leadingMembers = {})
     {
         m_writer.StartObject();

@@ -12,8 +12,8 @@ constexpr Setting kHostAddressSetting{
             static_cast<HostEntry *>(entry)->address = value.toString();
         }}};
 
-/// A visitor for visitPart() that calls `callback(planKey, setting, part)` for each value of a
-/// plan. If `keyFilter` is not empty, only the value with that plan key is visited.
+/// A visitor that calls `callback` for each value of a plan, with the value's path such as
+/// "nodes/1/port". If `keyFilter` is not empty, only the value with that path is visited.
 template <typename Callback>
 class ValueVisitor {
 public:

@@ -8,7 +8,7 @@
 
 namespace das {
 
-/// One value of a plan, with its plan key and the description of its setting.
+/// One value of a plan, with its path (such as "nodes/1/port") and the description of its setting.
 struct PlanValue {
     QString key;
     const Setting *setting = nullptr; ///< The setting that the value belongs to.
@@ -22,15 +22,15 @@ struct PlanValue {
 /// Returns all values of the plan, in the order of the plan file.
 QList<PlanValue> valuesOf(const ClusterPlan &plan);
 
-/// Returns the value at `planKey`, or std::nullopt if the plan has no such key.
+/// Returns the plan's value at a path such as "nodes/1/port", or std::nullopt if there is none.
 std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey);
 
-/// Sets the value at `planKey`. `value` must have the same type as the current value. Does nothing
-/// if the plan has no such key.
+/// Sets the plan's value at a path such as "nodes/1/port". `value` must have the same type as the
+/// current value. Does nothing if the plan has no such path.
 void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value);
 
-/// Returns the setting that `planKey` refers to, ignoring any node index or connection name in the
-/// key. Returns nullptr if there is no such setting.
+/// Returns the description of the setting at a path such as "nodes/1/port", ignoring the node index
+/// or connection name. Returns nullptr if there is no such setting.
 const Setting *settingAt(const QString &planKey);
 
 /// Formats a plan value for a configuration file: a decimal number, "true" or "false", plain text,

@@ -37,12 +37,12 @@ QList<NodePlan> minimumHaNodes()
 
 QList<NodePlan> customNodes()
 {
-    const Roles intake = Role::Receiver | Role::Indexer;
-    const Roles evaluation = Role::Analyzer | Role::Dashboard;
-    return {newNode(u"intake1"_s, intake, u"192.0.2.21"_s),
-            newNode(u"intake2"_s, intake, u"192.0.2.22"_s),
-            newNode(u"evaluation1"_s, evaluation, u"192.0.2.23"_s),
-            newNode(u"evaluation2"_s, evaluation, u"192.0.2.24"_s)};
+    const Roles intakeRoles = Role::Receiver | Role::Indexer;
+    const Roles evaluationRoles = Role::Analyzer | Role::Dashboard;
+    return {newNode(u"intake1"_s, intakeRoles, u"192.0.2.21"_s),
+            newNode(u"intake2"_s, intakeRoles, u"192.0.2.22"_s),
+            newNode(u"evaluation1"_s, evaluationRoles, u"192.0.2.23"_s),
+            newNode(u"evaluation2"_s, evaluationRoles, u"192.0.2.24"_s)};
 }
 
 QList<NodePlan> sampleNodes(Pattern pattern)
@@ -83,7 +83,7 @@ NodePlan withDerivedValues(NodePlan node, const QString &productId)
     return node;
 }
 
-/// One server, and the databases as the guide names them.
+/// Puts all databases of the sample plan on one example server, with the names from WSO2's guide.
 void addDatabases(ClusterPlan &plan)
 {
     DatabaseConnection &connection = plan.connection();
@@ -98,7 +98,8 @@ void addDatabases(ClusterPlan &plan)
     plan.databases.local.connection = connection.name;
 }
 
-/// HBase as the guide has it; HDFS only where the product has an analytics file system.
+/// Configures HBase as the event store, with example hosts. HDFS is added only for DAS 3.0.0, the
+/// only version that stores its index data there.
 void addHBase(ClusterPlan &plan)
 {
     plan.eventStore.kind = EventStoreKind::HBase;

@@ -9,11 +9,11 @@ namespace das {
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 
-/// Maps password names to passwords.
-/// Passwords never appear in a ClusterPlan, an issue, a log or a diff.
+/// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
+/// diff.
 ///
-/// kDatabasePasswordName belongs to the first connection. Further database users have names such as
-/// "connections.reports.password" or "databases.users.password".
+/// The password of the plan's first database connection is named kDatabasePasswordName. Other names
+/// look like "connections.reports.password" or "databases.users.password".
 using Secrets = QMap<QString, QString>;
 
 /// The environment variables that can supply the database and Subversion passwords.

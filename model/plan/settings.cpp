@@ -9,22 +9,22 @@ namespace {
 using enum Presence;
 
 template <typename Part, typename Value>
-const Value &memberOfPart(const void *part, Value Part::*member)
+const Value &memberOfPlanStruct(const void *part, Value Part::*member)
 {
     return static_cast<const Part *>(part)->*member;
 }
 
 template <typename Part, typename Value>
-Value &memberOfPart(void *part, Value Part::*member)
+Value &memberOfPlanStruct(void *part, Value Part::*member)
 {
     return static_cast<Part *>(part)->*member;
 }
 
 template <auto member>
 constexpr SettingAccessor kMemberAccessor{
-    [](const void *part) { return QVariant(memberOfPart(part, member)); },
+    [](const void *part) { return QVariant(memberOfPlanStruct(part, member)); },
     [](void *part, const QVariant &value) {
-        auto &target = memberOfPart(part, member);
+        auto &target = memberOfPlanStruct(part, member);
         target = value.value<std::remove_reference_t<decltype(target)>>();
     }};
 
@@ -40,38 +40,41 @@ QStringList keywordsOf()
 /// Accesses an enumeration member through its keywords. Reading a value that has no keyword returns
 /// an empty string, and writing an unknown keyword changes nothing.
 template <auto member, const auto &words>
-constexpr SettingAccessor kKeywordAccessor{[](const void *part) {
-                                               for (const auto &entry : words) {
-                                                   if (memberOfPart(part, member) == entry.value)
-                                                       return QVariant(QString(entry.word));
-                                               }
-                                               return QVariant(QString());
-                                           },
-                                           [](void *part, const QVariant &word) {
-                                               for (const auto &entry : words) {
-                                                   if (word.toString() == entry.word)
-                                                       memberOfPart(part, member) = entry.value;
-                                               }
-                                           },
-                                           keywordsOf<words>};
+constexpr SettingAccessor kKeywordAccessor{
+    [](const void *part) {
+        for (const auto &entry : words) {
+            if (memberOfPlanStruct(part, member) == entry.value)
+                return QVariant(QString(entry.word));
+        }
+        return QVariant(QString());
+    },
+    [](void *part, const QVariant &word) {
+        for (const auto &entry : words) {
+            if (word.toString() == entry.word)
+                memberOfPlanStruct(part, member) = entry.value;
+        }
+    },
+    keywordsOf<words>};
 
 constexpr SettingAccessor kNodeRolesAccessor{
-    [](const void *node) { return QVariant(roleNames(memberOfPart(node, &NodePlan::roles))); },
+    [](const void *node) {
+        return QVariant(roleNames(memberOfPlanStruct(node, &NodePlan::roles)));
+    },
     [](void *node, const QVariant &names) {
         for (const Role role : allRoles())
-            memberOfPart(node, &NodePlan::roles)
+            memberOfPlanStruct(node, &NodePlan::roles)
                 .setFlag(role, names.toStringList().contains(roleName(role)));
     },
     keywordsOf<kRoleWords>};
 
 constexpr SettingAccessor kServerTypeAccessor{
     [](const void *connection) {
-        return QVariant(QString(memberOfPart(connection, &DatabaseConnection::type)->name));
+        return QVariant(QString(memberOfPlanStruct(connection, &DatabaseConnection::type)->name));
     },
     [](void *connection, const QVariant &name) {
         const auto entry = std::ranges::find(databaseTypes(), name.toString(), &DatabaseType::name);
         if (entry != databaseTypes().end())
-            memberOfPart(connection, &DatabaseConnection::type) = &*entry;
+            memberOfPlanStruct(connection, &DatabaseConnection::type) = &*entry;
     },
     [] {
         QStringList names;

@@ -13,8 +13,9 @@
 
 namespace das {
 
-/// Reads and writes one member of a part of the plan, such as a NodePlan. The value is a QString,
-/// an int, a bool or a QStringList. An enumeration is represented by its keyword.
+/// Reads and writes one data member of a plan struct, such as NodePlan::port. The value is a
+/// QString, an int, a bool or a QStringList. An enumeration is represented by its keyword in the
+/// plan file.
 struct SettingAccessor {
     QVariant (*read)(const void *part);
     void (*write)(void *part, const QVariant &value);
@@ -50,8 +51,8 @@ std::span<const Setting> settingsOf(const SparkPlan &);
 std::span<const Setting> settingsOf(const EventProcessorPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
-/// Passes the parts from "eventStore" onwards to `visitor`, in the order of the plan file. These
-/// parts are the same in format versions 1 and 2.
+/// Passes the plan's sections from "eventStore" to "nodes" to `visitor`, in file order. The readers
+/// of both plan file versions use this function, because these sections are the same in both.
 void visitPartsAfterDatabases(auto &visitor, auto &plan)
 {
     visitor.object("eventStore"_L1, plan.eventStore);
@@ -63,11 +64,11 @@ void visitPartsAfterDatabases(auto &visitor, auto &plan)
     visitor.list("nodes"_L1, plan.nodes);
 }
 
-/// Passes the contents of `part` to `visitor`, in the order of the plan file.
+/// Passes the members of `part`, which is the plan or one of its nested structs, to `visitor` in
+/// the order of the plan file.
 ///
-/// The visitor receives plain values through settings(), a nested part through object(), parts
-/// keyed by name through namedObjects(), an array of parts through list(),
-/// and hosts through hostTable().
+/// The visitor needs these functions: settings() for plain values, object() for a nested struct,
+/// namedObjects() for structs keyed by name, list() for an array, and hostTable() for the hosts.
 template <typename Part>
 void visitPart(auto &visitor, Part &part)
 {
