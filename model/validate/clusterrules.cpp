@@ -252,8 +252,9 @@ void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Restart one of them after a network failure")));
 }
 
-/// Reports a port offset below the default of EI Analytics. Its product pack also contains the
-/// integrator server, which uses the ports without an offset (facts: ports, port offset).
+/// Reports a port offset below the default of Enterprise Integrator's analytics server. The ports
+/// could then collide with those of the integrator server in the same product pack, which has no
+/// offset (facts: ports, port offset).
 void checkOffsetBelowDefault(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->analyticsFolder().isEmpty())

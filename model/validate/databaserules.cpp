@@ -16,7 +16,7 @@ Fix defaultDatabaseNameFix(const SharedDatabase &database)
 
 /// Runs `check` only for a cluster, because a standalone server may keep its embedded databases.
 template <void (*check)(const RuleInput &input, Issues &issues)>
-void onlyInCluster(const RuleInput &input, Issues &issues)
+void checkOnlyIfClustered(const RuleInput &input, Issues &issues)
 {
     if (!isStandalone(input.plan))
         check(input, issues);
@@ -73,8 +73,8 @@ void checkEmbeddedSharedDatabases(const RuleInput &input, Issues &issues)
                  }});
 }
 
-/// Reports two purposes that use the same database. This works, for example for users and registry,
-/// but WSO2's guides keep them separate (facts: databases, purposes).
+/// Reports one database that is used for two kinds of data, such as users and registry. Such a
+/// setup works, but WSO2's guides use separate databases (facts: databases, purposes).
 void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
 {
     const QStringList names = sharedDatabaseNames(input.plan);
@@ -110,11 +110,11 @@ void checkConfigRegistryPath(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kDatabaseRules[] = {
-    {"database.name.missing", Severity::Error, onlyInCluster<checkMissingDatabaseNames>,
+    {"database.name.missing", Severity::Error, checkOnlyIfClustered<checkMissingDatabaseNames>,
      "databases, purposes"},
-    {"database.event-store.missing", Severity::Error, onlyInCluster<checkMissingEventStoreDatabase>,
-     "databases, purposes"},
-    {"database.embedded", Severity::Error, onlyInCluster<checkEmbeddedSharedDatabases>,
+    {"database.event-store.missing", Severity::Error,
+     checkOnlyIfClustered<checkMissingEventStoreDatabase>, "databases, purposes"},
+    {"database.embedded", Severity::Error, checkOnlyIfClustered<checkEmbeddedSharedDatabases>,
      "databases, purposes"},
     {"database.name.invalid", Severity::Error, checkInvalidDatabaseNames, "databases, jdbc url"},
     {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},

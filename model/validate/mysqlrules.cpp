@@ -53,7 +53,8 @@ void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
             check({input, connection, issues});
 }
 
-/// Returns the shared databases that the plan needs on the connection's server.
+/// Returns the cluster-wide databases (all but the local registries) that the plan needs on the
+/// connection's server.
 QList<Database> sharedDatabasesOnConnection(const ConnectionContext &context)
 {
     QList<Database> databases;
@@ -283,10 +284,11 @@ void checkMalformedUrlOptions(const ConnectionContext &context)
     }
 }
 
-/// Reports rewriteBatchedStatements=true with Connector/J 5.1. The record stores bind their data
-/// without a length, and rewriting such a statement fails with a NullPointerException.
+/// Reports the URL parameter rewriteBatchedStatements=true with MySQL Connector/J 5.1, because
+/// storing events then fails with a NullPointerException in the driver.
 ///
-/// In products with wide record tables (`isWide`), only records above about 30 kB are affected.
+/// `isWide` selects the products whose event tables have ten VARCHAR(4000) columns. In those
+/// products, only records above about 30 kB are affected.
 template <bool isWide>
 void checkRewriteBatchedStatements(const ConnectionContext &context)
 {

@@ -33,8 +33,8 @@ qsizetype findEarlierConflict(const ClusterPlan &plan, qsizetype index, Conflict
     return -1;
 }
 
-/// Calls `report(earlierIndex, index)` for each node whose member `text` equals that of an earlier
-/// node, ignoring case, if `isConflict` also accepts the pair.
+/// Finds nodes that have the same value, ignoring case, in the string member `text`. Calls
+/// `report(earlierIndex, index)` for each such pair for which `isConflict` returns true.
 ///
 /// A hash table avoids comparing all pairs, because the wizard validates on every keystroke.
 template <typename IsConflict, typename Report>
@@ -46,12 +46,13 @@ void forEachDuplicate(const ClusterPlan &plan, QString NodePlan::*text, IsConfli
         const NodePlan &node = plan.nodes[i];
         if ((node.*text).isEmpty())
             continue;
-        QList<qsizetype> &sameText = indexesByText[(node.*text).toCaseFolded()];
-        const auto other = std::ranges::find_if(
-            sameText, [&](qsizetype index) { return isConflict(plan.nodes[index], node); });
-        if (other != sameText.end())
+        QList<qsizetype> &indexesWithSameText = indexesByText[(node.*text).toCaseFolded()];
+        const auto other = std::ranges::find_if(indexesWithSameText, [&](qsizetype index) {
+            return isConflict(plan.nodes[index], node);
+        });
+        if (other != indexesWithSameText.end())
             report(*other, i);
-        sameText.append(i);
+        indexesWithSameText.append(i);
     }
 }
 
@@ -110,9 +111,9 @@ void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
         input.plan, &NodePlan::id, alwaysConflict, [&](qsizetype /*other*/, qsizetype index) {
             const QString id = input.plan.nodes[index].id;
             static const QRegularExpression digits(u"\\d+\\z"_s);
-            const QString stem = QString(id).remove(digits);
-            const QString newId =
-                makeUniqueNodeId(input.plan, index, stem.isEmpty() ? u"node2"_s : stem + u'2');
+            const QString idWithoutDigits = QString(id).remove(digits);
+            const QString newId = makeUniqueNodeId(
+                input.plan, index, idWithoutDigits.isEmpty() ? u"node2"_s : idWithoutDigits + u'2');
             issues.add(nodeKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
                        Text::tr("Their bundles would have the same name."),
                        nodeFix(Text::tr("Rename the second one to %1").arg(newId), index,
@@ -379,24 +380,29 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
             manualFix(Text::tr("Enter a heap size such as 4g or 2048m")));
 }
 
-/// Reports nodes that would start from the original files although other nodes have snapshots.
-/// Those existing nodes have keystores, jars and settings that the plan does not describe.
+/// Reports a node that is added to an existing cluster without naming a node to copy its
+/// configuration from. It would lack the keystores, jars and settings that the plan does not
+/// describe.
 void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
-    QList<NodePlan> peers = input.plan.nodes;
-    peers.removeIf([](const NodePlan &node) { return node.snapshot.isEmpty(); });
-    for (qsizetype i = 0; i < input.plan.nodes.size() && !peers.isEmpty(); ++i) {
+    QList<NodePlan> nodesWithSnapshot = input.plan.nodes;
+    nodesWithSnapshot.removeIf([](const NodePlan &node) { return node.snapshot.isEmpty(); });
+    for (qsizetype i = 0; i < input.plan.nodes.size() && !nodesWithSnapshot.isEmpty(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
         if (!node.snapshot.isEmpty() || !node.templateNodeId.isEmpty())
             continue;
-        const auto peerWithSameRoles = std::ranges::find(peers, node.roles, &NodePlan::roles);
-        const QString peer =
-            peerWithSameRoles == peers.end() ? peers.first().id : peerWithSameRoles->id;
+        const auto nodeWithSameRoles =
+            std::ranges::find(nodesWithSnapshot, node.roles, &NodePlan::roles);
+        const QString suggestedTemplateId = nodeWithSameRoles == nodesWithSnapshot.end()
+                                                ? nodesWithSnapshot.first().id
+                                                : nodeWithSameRoles->id;
         issues.add(nodeKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
-                   nodeFix(Text::tr("Take the settings of %1").arg(peer), i,
-                           [peer](NodePlan &changed) { changed.templateNodeId = peer; }));
+                   nodeFix(Text::tr("Take the settings of %1").arg(suggestedTemplateId), i,
+                           [suggestedTemplateId](NodePlan &changed) {
+                               changed.templateNodeId = suggestedTemplateId;
+                           }));
     }
 }
 

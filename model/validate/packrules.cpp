@@ -12,8 +12,9 @@ namespace das {
 
 namespace {
 
-/// An inspected product pack or installation folder, with the key and name that issues use for it.
-struct SurveyedPack {
+/// An inspected product pack or installation folder, with the plan setting (such as "nodes/1/home")
+/// and the display name under which its issues are reported.
+struct InspectedPack {
     const PackSurvey &survey;
     QString planKey;
     /// The subject of messages, such as "The product pack" or "The
@@ -26,9 +27,9 @@ struct SurveyedPack {
 };
 
 /// Returns the product pack and the installation folders that contain the plan's product.
-std::vector<SurveyedPack> surveyedPacksOf(const RuleInput &input)
+std::vector<InspectedPack> inspectedPacksOf(const RuleInput &input)
 {
-    std::vector<SurveyedPack> packs;
+    std::vector<InspectedPack> packs;
     if (input.profile == nullptr)
         return packs;
     const auto add = [&](const PackSurvey &survey, const QString &planKey, const QString &name,
@@ -77,7 +78,7 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 
 void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : surveyedPacksOf(input))
+    for (const InspectedPack &pack : inspectedPacksOf(input))
         if (!pack.isHome() && !pack.survey.missing.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 is missing in the product pack")
@@ -108,12 +109,12 @@ void checkHomeContainsProduct(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports duplicate index node IDs. A product pack that is copied after its first start passes its
-/// ID on to every copy (facts: event store, node id).
+/// Reports nodes that have the same indexer ID. A server generates this ID at its first start, so
+/// all copies of an already started product pack share it (facts: event store, node id).
 void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 {
-    QHash<QByteArray, qsizetype> owners;
-    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
+    QHash<QByteArray, qsizetype> nodeIndexByIndexerId;
+    for (const InspectedPack &pack : inspectedPacksOf(input)) {
         if (!pack.survey.nodeId)
             continue;
         const QString detail = Text::tr("Indexers treat nodes with the same ID as one node.");
@@ -126,9 +127,9 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
                 manualFix(Text::tr("Use a pack that was never started, or delete the file")));
             continue;
         }
-        const auto owner = owners.constFind(pack.survey.nodeId->id);
-        if (owner == owners.constEnd())
-            owners.insert(pack.survey.nodeId->id, pack.nodeIndex);
+        const auto owner = nodeIndexByIndexerId.constFind(pack.survey.nodeId->id);
+        if (owner == nodeIndexByIndexerId.constEnd())
+            nodeIndexByIndexerId.insert(pack.survey.nodeId->id, pack.nodeIndex);
         else
             issues.add(
                 pack.planKey,
@@ -145,7 +146,7 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 /// pack contains no wso2carbon.pid.
 void checkPidFiles(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
+    for (const InspectedPack &pack : inspectedPacksOf(input)) {
         if (!pack.survey.processId || (pack.isHome() && !pack.survey.isRunning))
             continue;
         if (pack.survey.isRunning)
@@ -166,7 +167,7 @@ void checkPidFiles(const RuleInput &input, Issues &issues)
 /// (facts: clustering, hazelcast.xml).
 void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : surveyedPacksOf(input))
+    for (const InspectedPack &pack : inspectedPacksOf(input))
         if (!pack.survey.hazelcastXml.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 has a hazelcast.xml, which overrides the members of this plan")
@@ -179,7 +180,7 @@ void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 /// each datasource name may occur only once (facts: files, datasource files).
 void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : surveyedPacksOf(input))
+    for (const InspectedPack &pack : inspectedPacksOf(input))
         for (const DataSourcesCopy &copy : pack.survey.copies)
             issues.add(
                 pack.planKey,
@@ -197,7 +198,7 @@ void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
     const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
-    for (const SurveyedPack &pack : surveyedPacksOf(input))
+    for (const InspectedPack &pack : inspectedPacksOf(input))
         if (!pack.survey.withoutInsert.filter(server, Qt::CaseInsensitive).isEmpty())
             issues.add(
                 pack.planKey,
@@ -211,21 +212,21 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
                              "an older version")));
 }
 
-/// Reports nodes that would keep the original membership settings (Membership::Keep). With
-/// multicast and the single member 127.0.0.1, they would not join the cluster
-/// (facts: clustering, members).
+/// Reports nodes that would never join the cluster because the plan leaves their membership
+/// settings unchanged (Membership::Keep) while they still have WSO2's defaults: multicast and the
+/// single member 127.0.0.1 (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
         return;
-    const auto startsFromPack = [&input](const NodePlan &node) {
+    const auto startsFromProductPack = [&input](const NodePlan &node) {
         return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
                input.packs.homes.value(node.home).edited.isEmpty();
     };
-    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
+    for (const InspectedPack &pack : inspectedPacksOf(input)) {
         const bool isUsed = pack.isHome()
                                 ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
-                                : std::ranges::any_of(input.plan.nodes, startsFromPack);
+                                : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
         if (isUsed && pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
@@ -236,8 +237,8 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports that a two-node cluster relies on a third server for its quorum. The import omits that
-/// server from the plan (facts: clustering, split brain).
+/// Reports that a two-node cluster relies on a third server for its majority (quorum). That server
+/// is not in the plan, so the user must update it manually (facts: clustering, split brain).
 void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
@@ -248,15 +249,16 @@ void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
             manualFix(Text::tr("If you change the domain or an address, change it there too")));
 }
 
-/// Reports a separate config registry database for nodes that have already run with a single one.
-/// Such nodes keep using the old database (facts: registry, changed mounts).
+/// Reports a plan that moves the config registry to its own database after the nodes have already
+/// run. The move has no effect, because such nodes keep using the old database
+/// (facts: registry, changed mounts).
 void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 {
-    const auto keepsMount = [](const PackSurvey &home) {
+    const auto keepsOldRegistryMount = [](const PackSurvey &home) {
         return home.hasOneRegistry && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
-        std::ranges::any_of(input.packs.homes, keepsMount))
+        std::ranges::any_of(input.packs.homes, keepsOldRegistryMount))
         issues.add(u"databases/configRegistry/name"_s,
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
@@ -267,9 +269,9 @@ void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 /// sends the alerts (facts: event processing, alerts).
 void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 {
-    const SurveyedPack *first = nullptr;
-    const std::vector<SurveyedPack> packs = surveyedPacksOf(input);
-    for (const SurveyedPack &pack : packs) {
+    const InspectedPack *first = nullptr;
+    const std::vector<InspectedPack> packs = inspectedPacksOf(input);
+    for (const InspectedPack &pack : packs) {
         if (!pack.isHome() || !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
             continue;
         if (first == nullptr)
@@ -289,7 +291,7 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 /// folders are skipped, because they are expected to be configured.
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
+    for (const InspectedPack &pack : inspectedPacksOf(input)) {
         if (pack.isHome() || (pack.survey.edited.isEmpty() && !pack.survey.holdsBundle))
             continue;
         const QString evidence = pack.survey.edited.isEmpty()
@@ -303,9 +305,9 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns true if a node depends on the jars in `pack`, rather than copying them
-/// from a template node.
-bool suppliesJarsToNode(const RuleInput &input, const SurveyedPack &pack)
+/// Returns true if some node gets its jars from `pack`. A new node that copies its files from
+/// another node (NodePlan::templateNodeId) gets them from that node instead.
+bool suppliesJarsToNode(const RuleInput &input, const InspectedPack &pack)
 {
     if (pack.isHome())
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
@@ -318,20 +320,20 @@ bool suppliesJarsToNode(const RuleInput &input, const SurveyedPack &pack)
 /// A group of product packs or installation folders that lack the same jars.
 struct MissingJarGroup {
     QString missingJars;
-    QList<const SurveyedPack *> packs;
+    QList<const InspectedPack *> packs;
 
     bool hasSinglePack() const { return packs.size() == 1; }
-    /// Returns the plan key for the issue: the key of the installation folder if only one is
-    /// affected, otherwise `sharedKey`, so that a common cause is reported only once.
-    QString planKey(const QString &sharedKey) const
+    /// Returns the plan setting to which the issue is attached. For a single installation folder,
+    /// this is the folder's own setting, such as "nodes/1/home". Otherwise it is `groupPlanKey`.
+    QString planKey(const QString &groupPlanKey) const
     {
-        return hasSinglePack() && packs.first()->isHome() ? packs.first()->planKey : sharedKey;
+        return hasSinglePack() && packs.first()->isHome() ? packs.first()->planKey : groupPlanKey;
     }
     /// Returns the subject of the message, such as "The installation folder of receiver1".
     QString messageSubject(const ClusterPlan &plan) const
     {
         QStringList nodes;
-        for (const SurveyedPack *pack : packs)
+        for (const InspectedPack *pack : packs)
             nodes.append(pack->isHome() ? nodeLabel(plan, pack->nodeIndex) : pack->name);
         return hasSinglePack()
                    ? packs.first()->name
@@ -342,11 +344,11 @@ struct MissingJarGroup {
 /// Groups `packs` by the result of `describeMissing`, which is empty if a pack lacks nothing. The
 /// product pack is never grouped with installation folders.
 QList<MissingJarGroup>
-groupByMissingJars(const RuleInput &input, const std::vector<SurveyedPack> &packs,
-                   const std::function<QString(const SurveyedPack &)> &describeMissing)
+groupByMissingJars(const RuleInput &input, const std::vector<InspectedPack> &packs,
+                   const std::function<QString(const InspectedPack &)> &describeMissing)
 {
     QList<MissingJarGroup> groups;
-    for (const SurveyedPack &pack : packs) {
+    for (const InspectedPack &pack : packs) {
         const QString missingJars =
             suppliesJarsToNode(input, pack) ? describeMissing(pack) : QString();
         const auto existingGroup = std::ranges::find_if(groups, [&](const MissingJarGroup &group) {
@@ -366,8 +368,8 @@ groupByMissingJars(const RuleInput &input, const std::vector<SurveyedPack> &pack
 void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
-        const std::vector<SurveyedPack> packs = surveyedPacksOf(input);
-        const auto missingDriverOf = [&](const SurveyedPack &pack) {
+        const std::vector<InspectedPack> packs = inspectedPacksOf(input);
+        const auto missingDriverOf = [&](const InspectedPack &pack) {
             const bool hasDriver = pack.survey.drivers.contains(connection.type->name);
             return hasDriver ? QString() : QString(connection.type->title);
         };
@@ -393,8 +395,8 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
         return;
     const QStringList &jars = input.plan.deploymentSync.clientJars;
-    const std::vector<SurveyedPack> packs = surveyedPacksOf(input);
-    const auto missingSvnJarsOf = [&](const SurveyedPack &pack) {
+    const std::vector<InspectedPack> packs = inspectedPacksOf(input);
+    const auto missingSvnJarsOf = [&](const InspectedPack &pack) {
         return namesOf(missingSvnJars(jars + pack.survey.libraries)).join(u", "_s);
     };
     for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingSvnJarsOf)) {

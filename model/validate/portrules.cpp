@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-bool isHazelcast(const EffectivePort &port)
+bool isHazelcastPort(const EffectivePort &port)
 {
     return port.id == "hazelcast"_L1;
 }
@@ -25,8 +25,8 @@ struct PortCollision {
     int number() const { return left->number; }
 };
 
-/// Returns the pairs of ports with equal numbers, as pointers into both lists. Skips a pair of two
-/// cluster ports, which the rule "cluster.port.shared" reports.
+/// Returns the ports that have the same number in both lists, as pairs of pointers into the lists.
+/// Skips a collision of two Hazelcast ports, which checkDuplicateClusterPorts() reports.
 QList<PortCollision> collisionsOf(const QList<EffectivePort> &left,
                                   const QList<EffectivePort> &right)
 {
@@ -34,7 +34,7 @@ QList<PortCollision> collisionsOf(const QList<EffectivePort> &left,
     for (const EffectivePort &leftPort : left)
         for (const EffectivePort &rightPort : right)
             if (leftPort.number == rightPort.number &&
-                !(isHazelcast(leftPort) && isHazelcast(rightPort)))
+                !(isHazelcastPort(leftPort) && isHazelcastPort(rightPort)))
                 collisions.append(PortCollision{&leftPort, &rightPort});
     return collisions;
 }
@@ -102,8 +102,8 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
                        Text::tr("Enter a port from 1 to 65535."), portFix(input, i));
 }
 
-/// Reports nodes on one host that have the same cluster port. The port offset does not apply to
-/// that port (facts: clustering, port).
+/// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
+/// because the offset does not apply to that port (facts: clustering, port).
 void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
 {
     const QList<NodePlan> &nodes = input.plan.nodes;
@@ -127,11 +127,11 @@ void checkPortOffsetRange(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        int highest = node.portOffset;
+        int highestPort = node.portOffset;
         for (const EffectivePort &port : input.ports[i])
             if (port.followsOffset)
-                highest = std::max(highest, port.number);
-        if (node.portOffset >= 0 && highest <= 65535)
+                highestPort = std::max(highestPort, port.number);
+        if (node.portOffset >= 0 && highestPort <= 65535)
             continue;
         const int defaultOffset = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
         const int suggestedOffset =
@@ -141,7 +141,7 @@ void checkPortOffsetRange(const RuleInput &input, Issues &issues)
             Text::tr("Port offset %1 is not valid").arg(node.portOffset),
             node.portOffset < 0
                 ? Text::tr("The port offset must be 0 or more.")
-                : Text::tr("A port would become %1. The highest port is 65535.").arg(highest),
+                : Text::tr("A port would become %1. The highest port is 65535.").arg(highestPort),
             nodeFix(
                 Text::tr("Use port offset %1").arg(suggestedOffset), i,
                 [suggestedOffset](NodePlan &changed) { changed.portOffset = suggestedOffset; }));
@@ -155,8 +155,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
         const QList<int> numbers = duplicatePortNumbers(input.ports[i]);
         if (numbers.isEmpty())
             continue;
-        // If the cluster port is involved, the fix changes that port.
-        // Otherwise it changes the port offset.
+        // If the Hazelcast port is involved, the suggested fix changes that port. Otherwise it
+        // changes the node's port offset.
         const bool involvesClusterPort = numbers.contains(node.port);
         issues.add(
             nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
@@ -195,16 +195,17 @@ void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
     QList<PortCollision> rightClusterPortCollisions;
     QList<PortCollision> offsetCollisions;
     for (const PortCollision &collision : collisionsOf(input.ports[left], input.ports[right])) {
-        if (isHazelcast(*collision.left))
+        if (isHazelcastPort(*collision.left))
             leftClusterPortCollisions.append(collision);
-        else if (isHazelcast(*collision.right))
+        else if (isHazelcastPort(*collision.right))
             rightClusterPortCollisions.append(collision);
         else if (!reportedPorts.contains(collision.number()))
             offsetCollisions.append(collision);
     }
     for (const int number : collidingPortNumbers(offsetCollisions))
         reportedPorts.insert(number);
-    // The port offset does not apply to a cluster port, so the fix must change that port itself.
+    // The port offset does not shift the Hazelcast port, so the suggested fix for this collision
+    // changes the Hazelcast port itself.
     const auto reportClusterPort = [&](const QList<PortCollision> &collisions,
                                        qsizetype nodeIndex) {
         if (!collisions.isEmpty())

@@ -4,7 +4,8 @@
 
 namespace das {
 
-/// Returns the product fact that justifies the rule `ruleId`, or nullptr if there is no such rule.
+/// Returns the documented product behaviour that explains why the validation rule `ruleId` exists,
+/// or nullptr if there is no such rule.
 const ProductFact *factForRule(const QString &ruleId);
 
 } // namespace das

@@ -16,7 +16,8 @@ namespace das {
 /// of the current rule.
 class Issues {
 public:
-    /// Adds an issue about the value at `planKey`. `fix.label` must not be empty.
+    /// Adds an issue about the plan's value at `planKey`, such as "cluster/domain". Every issue
+    /// must suggest a correction, so `fix.label` must not be empty.
     void add(const QString &planKey, const QString &message, const QString &detail, Fix fix);
 
 private:
@@ -62,7 +63,8 @@ struct Rule {
     const char *id;
     Severity severity;
     void (*check)(const RuleInput &input, Issues &issues);
-    /// The name of the ProductFact that justifies the rule, such as "clustering, members".
+    /// The documentation section in resources/facts/ that justifies the rule, such as "clustering,
+    /// members".
     const char *fact;
 };
 
@@ -74,10 +76,10 @@ std::span<const Rule> nodeRules();
 std::span<const Rule> portRules();
 /// Returns the rules about database servers, JDBC URLs and driver classes.
 std::span<const Rule> connectionRules();
-/// Returns the rules about the names and locations of the shared databases.
+/// Returns the validation rules about the names and locations of the databases that all nodes use.
 std::span<const Rule> databaseRules();
 /// Returns the rules about HBase, HDFS and the hosts table.
-std::span<const Rule> storeRules();
+std::span<const Rule> eventStoreRules();
 /// Returns the rules about the contents of the JDBC driver jars and the SVN client libraries.
 std::span<const Rule> jarRules();
 /// Returns the rules about the deployment synchronizer.
@@ -87,7 +89,7 @@ std::span<const Rule> sparkRules();
 /// Returns the rules about the contents of the product pack and the installation folders.
 std::span<const Rule> packRules();
 /// Returns the rules about default passwords, default keys and expiring certificates.
-std::span<const Rule> stockRules();
+std::span<const Rule> insecureDefaultsRules();
 /// Returns the rules about characters and patterns that are not allowed in any text value.
 std::span<const Rule> textRules();
 

@@ -31,7 +31,8 @@ QString nodeLabel(const ClusterPlan &plan, qsizetype index)
 
 QString summarizeNames(const QStringList &names)
 {
-    // List all of four names, because "and 1 more" would be no shorter than the fourth name.
+    // Exactly four names are listed in full, because "and 1 more" is no shorter than the fourth
+    // name.
     return firstNames(names, names.size() == 4 ? 4 : 3);
 }
 
@@ -154,16 +155,16 @@ QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &
 {
     if (isUnsupportedMariaDbDriver(version))
         return {};
-    QStringList needed;
+    QStringList requiredOptions;
     if (version.isNull() || version >= QVersionNumber(3, 0))
-        needed.append(u"permitMysqlScheme=true"_s);
+        requiredOptions.append(u"permitMysqlScheme=true"_s);
     if (version.isNull() || version >= QVersionNumber(2, 4))
-        needed.append(u"useMysqlMetadata=true"_s);
+        requiredOptions.append(u"useMysqlMetadata=true"_s);
     const QStringList existingOptions = urlOptions.split(u'&');
-    needed.removeIf([&existingOptions](const QString &option) {
+    requiredOptions.removeIf([&existingOptions](const QString &option) {
         return existingOptions.contains(option, Qt::CaseInsensitive);
     });
-    return needed;
+    return requiredOptions;
 }
 
 } // namespace das

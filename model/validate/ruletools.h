@@ -44,8 +44,8 @@ bool isEndpoint(QStringView text);
 /// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at
 /// most 64 letters, digits, underscores, hyphens and dollar signs.
 bool isDatabaseName(QStringView name);
-/// Returns true if the product's record tables have ten VARCHAR(4000) columns, as defined in the
-/// original rdbms-config.xml. This applies to every product except DAS itself.
+/// Returns true if the product stores events in tables with ten VARCHAR(4000) columns, as defined
+/// in its original rdbms-config.xml. All products except WSO2 DAS itself do.
 bool hasWideRecords(const ProductProfile &profile);
 /// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
 /// empty string if it is absent. Parameter names are case-insensitive.

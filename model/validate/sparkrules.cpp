@@ -56,8 +56,9 @@ void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
                    }));
 }
 
-/// Reports analyzers that have different installation folders but no symbolic link. Other nodes do
-/// not read the link setting (facts: spark, settings).
+/// Reports Spark (analyzer) nodes whose installation folders have different paths while the plan
+/// sets no symbolic link to give them a common path. Only analyzer nodes use that link
+/// (facts: spark, settings).
 void checkMissingSparkLink(const RuleInput &input, Issues &issues)
 {
     if (haveDifferentHomes(input.plan.nodesWith(Role::Analyzer)) &&

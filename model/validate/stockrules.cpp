@@ -41,7 +41,7 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
                  "later, also in the console"));
 }
 
-QString createOwnKeyInstruction()
+QString keyReplacementInstruction()
 {
     return Text::tr("Create your own key, as described in RUNBOOK.md");
 }
@@ -53,7 +53,7 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
         [](const PackSurvey &home) { return home.certificate && home.certificate->isStock; },
         Text::tr("The server still has the default private key: %1"),
         Text::tr("Anyone with a product pack could decrypt its traffic or impersonate it."),
-        createOwnKeyInstruction());
+        keyReplacementInstruction());
 }
 
 void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
@@ -65,14 +65,15 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
             return home.hasStockKeyPassword && !isReportedAsDefaultKey;
         },
         Text::tr("The keystore still has the default password, wso2carbon: %1"),
-        Text::tr("Only the file permissions protect the key."), createOwnKeyInstruction());
+        Text::tr("Only the file permissions protect the key."), keyReplacementInstruction());
 }
 
 void checkCertificateExpiry(const RuleInput &input, Issues &issues)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    // A new key would lock Secure Vault (facts: vault, new key).
-    const QString renewal = Text::tr(
+    // The user is advised to keep the key, because Secure Vault could not decrypt its passwords
+    // with a new one (facts: vault, new key).
+    const QString renewalInstruction = Text::tr(
         "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
     const auto isExpired = [&now](const PackSurvey &home) {
         return home.certificate && home.certificate->end <= now;
@@ -80,7 +81,7 @@ void checkCertificateExpiry(const RuleInput &input, Issues &issues)
     addIssueForHomes(
         input, issues, isExpired, Text::tr("The certificate of the server has expired: %1"),
         Text::tr("Browsers show a warning. Clients that trust only its issuer cannot send events."),
-        renewal);
+        renewalInstruction);
     addIssueForHomes(
         input, issues,
         [&](const PackSurvey &home) {
@@ -91,10 +92,10 @@ void checkCertificateExpiry(const RuleInput &input, Issues &issues)
             .arg(QString::number(kExpiryWarningDays), u"%1"_s),
         Text::tr("Then browsers show a warning, and clients that trust only its issuer cannot send "
                  "events."),
-        renewal);
+        renewalInstruction);
 }
 
-constexpr Rule kStockRules[] = {
+constexpr Rule kInsecureDefaultsRules[] = {
     {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
     {"pack.key", Severity::Hint, checkDefaultPrivateKey, "vault, keystore"},
     {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
@@ -103,9 +104,9 @@ constexpr Rule kStockRules[] = {
 
 } // namespace
 
-std::span<const Rule> stockRules()
+std::span<const Rule> insecureDefaultsRules()
 {
-    return kStockRules;
+    return kInsecureDefaultsRules;
 }
 
 } // namespace das

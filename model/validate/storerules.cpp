@@ -268,7 +268,7 @@ void checkHostsTableLoopback(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Enter the address, as seen from the nodes")));
 }
 
-constexpr Rule kStoreRules[] = {
+constexpr Rule kEventStoreRules[] = {
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
     {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
     {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},
@@ -288,9 +288,9 @@ constexpr Rule kStoreRules[] = {
 
 } // namespace
 
-std::span<const Rule> storeRules()
+std::span<const Rule> eventStoreRules()
 {
-    return kStoreRules;
+    return kEventStoreRules;
 }
 
 } // namespace das

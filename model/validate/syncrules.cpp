@@ -118,7 +118,7 @@ Fix commitOnReceiverFix(const ClusterPlan &plan)
             [id](ClusterPlan &changed) { changed.deploymentSync.autoCommitNode = id; }};
 }
 
-void checkMissingCommitNode(const RuleInput &input, Issues &issues)
+void checkMissingSvnCommitter(const RuleInput &input, Issues &issues)
 {
     if (usesSvn(input) && input.plan.deploymentSync.autoCommitNode.isEmpty())
         issues.add(u"deploymentSync/autoCommitNode"_s, Text::tr("No node commits"),
@@ -126,7 +126,7 @@ void checkMissingCommitNode(const RuleInput &input, Issues &issues)
                    commitOnReceiverFix(input.plan));
 }
 
-void checkUnknownCommitNode(const RuleInput &input, Issues &issues)
+void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
 {
     const QString id = input.plan.deploymentSync.autoCommitNode;
     if (usesSvn(input) && !id.isEmpty() && input.plan.node(id) == nullptr)
@@ -135,7 +135,7 @@ void checkUnknownCommitNode(const RuleInput &input, Issues &issues)
                    Text::tr("No node would commit."), commitOnReceiverFix(input.plan));
 }
 
-void checkCommitNodeIsReceiver(const RuleInput &input, Issues &issues)
+void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
 {
     const QString &id = input.plan.deploymentSync.autoCommitNode;
     // If two nodes have the same ID, which another rule reports, either may be the receiver.
@@ -179,11 +179,11 @@ constexpr Rule kSyncRules[] = {
     {"sync.url.placeholder", Severity::Error, checkPlaceholderSvnUrl, "subversion, repository"},
     {"sync.url.credentials", Severity::Error, checkCredentialsInSvnUrl, "subversion, repository"},
     {"sync.user.missing", Severity::Warning, checkMissingSvnUser, "subversion, repository"},
-    {"sync.commit-node.missing", Severity::Error, checkMissingCommitNode,
+    {"sync.commit-node.missing", Severity::Error, checkMissingSvnCommitter,
      "subversion, synchronizer"},
-    {"sync.commit-node.unknown", Severity::Error, checkUnknownCommitNode,
+    {"sync.commit-node.unknown", Severity::Error, checkUnknownSvnCommitter,
      "subversion, synchronizer"},
-    {"sync.commit-node.not-a-receiver", Severity::Warning, checkCommitNodeIsReceiver,
+    {"sync.commit-node.not-a-receiver", Severity::Warning, checkSvnCommitterIsReceiver,
      "subversion, synchronizer"},
     {"sync.client-jars.missing", Severity::Hint, checkMissingSvnJars,
      "subversion, client libraries"},

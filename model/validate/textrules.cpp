@@ -20,7 +20,7 @@ bool isControlCharacter(QChar c)
 
 /// Calls `visit(planKey, text)` for every free-text value of the plan, including
 /// each item of a list.
-void visitTexts(const RuleInput &input, const auto &visit)
+void forEachTextValue(const RuleInput &input, const auto &visit)
 {
     for (const PlanValue &planValue : input.values) {
         if (!planValue.isText())
@@ -52,12 +52,13 @@ Fix textFix(const QString &label, const QString &planKey, void (*change)(QString
 /// reads a configuration file (facts: files, values).
 void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &planKey, const QString &text) {
+    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
         if (text.contains("${"_L1))
             issues.add(planKey, Text::tr("\"%1\" contains ${").arg(text),
                        Text::tr("The server replaces ${name} with a system property."),
                        manualFix(Text::tr("Enter the value itself")));
-        // Exported playbooks use this prefix for their password placeholders.
+        // The prefix "@das-setup:" is reserved for password placeholders in exported Ansible
+        // playbooks.
         if (text.contains("@das-setup:"_L1))
             issues.add(planKey, Text::tr("\"%1\" contains @das-setup:").arg(text),
                        Text::tr("Ansible replaces it with a password."),
@@ -67,7 +68,7 @@ void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
 
 void checkControlCharacters(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &planKey, const QString &text) {
+    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
         if (std::ranges::any_of(text, isControlCharacter) || !text.isValidUtf16())
             issues.add(
                 planKey,
@@ -84,7 +85,7 @@ void checkControlCharacters(const RuleInput &input, Issues &issues)
 /// Reports leading or trailing whitespace, which the products do not trim (facts: files, values).
 void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &planKey, const QString &text) {
+    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
         if (text.trimmed() != text && std::ranges::none_of(text, isControlCharacter))
             issues.add(planKey, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
@@ -109,7 +110,7 @@ QString findIpv6Address(const QString &text)
 template <bool forNodeSettings>
 void checkIpv6Addresses(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &planKey, const QString &text) {
+    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
         const QString address = findIpv6Address(text);
         if (!address.isEmpty() && planKey.startsWith("nodes/"_L1) == forNodeSettings)
             issues.add(

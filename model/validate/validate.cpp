@@ -18,13 +18,13 @@ namespace {
 /// Returns the rule tables of all topics, in the order in which they run.
 std::array<std::span<const Rule>, 12> ruleTables()
 {
-    return {clusterRules(), nodeRules(),     portRules(),  connectionRules(),
-            jarRules(),     databaseRules(), storeRules(), syncRules(),
-            sparkRules(),   packRules(),     stockRules(), textRules()};
+    return {clusterRules(),          nodeRules(),       portRules(), connectionRules(), jarRules(),
+            databaseRules(),         eventStoreRules(), syncRules(), sparkRules(),      packRules(),
+            insecureDefaultsRules(), textRules()};
 }
 
-/// Returns the position in the plan file of each plan key and each of its prefixes. All node keys
-/// use index 0.
+/// Maps each setting path, such as "cluster/domain", and each of its prefixes to its position in
+/// the plan file, for sorting issues. The paths of node settings all use the node index 0.
 QHash<QString, qsizetype> planKeyPositions()
 {
     QHash<QString, qsizetype> order;
@@ -40,7 +40,8 @@ QHash<QString, qsizetype> planKeyPositions()
     return order;
 }
 
-/// Returns a sort key that orders plan keys as in the plan file, with nodes ordered by index.
+/// Converts a setting path such as "nodes/1/port" into a sort key, so that issues can be listed in
+/// the order of the plan file.
 std::vector<qsizetype> planKeySortOrder(const QString &planKey)
 {
     static const QHash<QString, qsizetype> order = planKeyPositions();
