@@ -1,7 +1,7 @@
-<!-- Configures the event processor, which uses the first enabled mode. Only two receivers run in
-     high-availability (HA) mode. Every other node stays in single-node mode or remains a presenter
-     (facts: event processing, modes). A cluster that processes events on Apache Storm is left
-     unchanged. -->
+<!-- Configures the mode of the event processor in event-processor.xml, where the first enabled mode
+     takes effect. Two receiver nodes get the high-availability (HA) mode. All other nodes keep
+     single-node mode, or stay presenters, which only display events
+     (facts: event processing, modes). A cluster that uses Apache Storm is left unchanged. -->
 <part>
     <file path="${product.configuration}/event-processor.xml" kind="xml" when="!node.usesStorm">
         <set id="ha.modeOff" at="/eventProcessorConfiguration/mode[@name='${item.name}']/@enable" value="false"

@@ -1,6 +1,6 @@
-<!-- DAS 3.0.0 has no -dashboardNode option, so this part writes the equivalent -D flags into the
-     launcher script (facts: launcher, flags). If the product pack has no launcher script, the start
-     command passes the flags instead. -->
+<!-- DAS 3.0.0 has no -dashboardNode option, so these rules write the equivalent -D flags into the
+     start script (facts: launcher, flags). If the product pack has no start script, the flags are
+     passed on the command line instead. -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.needsLauncherFlags" optional="true">
         <java-option id="launcher.flag" at="-D${item.name}" value="true" for-each="launcher.flags"

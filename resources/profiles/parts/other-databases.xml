@@ -1,7 +1,7 @@
-<!-- Corrects errors in the original SQL settings for SQL Server and PostgreSQL
-     (facts: databases, sql server; databases, postgresql). A version that lacks one of the edited
-     lines needs no correction. In versions without EVENT_STORE_WO, the merge statement for
-     PostgreSQL is not valid SQL. -->
+<!-- Corrects faulty SQL statements that WSO2 ships for SQL Server and PostgreSQL
+     (facts: databases, sql server; databases, postgresql). For example, the PostgreSQL merge
+     statement is invalid in product versions without the record store EVENT_STORE_WO. Versions that
+     do not contain a faulty statement are left unchanged. -->
 <part>
     <!-- SQL Server allows one clustered index per table, and the primary key already uses it. -->
     <file path="${product.configuration}/analytics/rdbms-config.xml" kind="xml" when="spark.comesToSqlServer" optional="true">

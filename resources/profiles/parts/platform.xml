@@ -1,5 +1,5 @@
-<!-- Includes the parts that every product version needs. The profile of each version adds its
-     version-specific parts. -->
+<!-- Includes the files of configuration rules that every product version needs. The profile of each
+     version includes this file and adds its version-specific rules. -->
 <part>
     <use part="ports"/>
     <use part="clustering"/>

@@ -1,7 +1,7 @@
 <!-- Lists settings that DAS Setup reads from an installation folder but never writes. File paths
-     are relative to the configuration folder. The import reports a setting that has a `what`
-     attribute unless its value equals `default`. If the setting also has an `issue` attribute, all
-     nodes must have the same value. -->
+     are relative to the configuration folder. The `what` attribute is the display name under which
+     the import lists a value that differs from `default`. The `issue` attribute is the ID of the
+     issue to report if the nodes have different values. -->
 <part>
     <read id="membership.scheme" file="axis2/axis2.xml" at="/axisconfig/clustering/parameter[@name='membershipScheme']"
           default="wka" what="the membership scheme"/>

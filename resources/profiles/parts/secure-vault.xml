@@ -1,9 +1,9 @@
-<!-- Moves passwords to Secure Vault (facts: vault, secure vault). Each password needs an alias in
-     its configuration file, the location of that alias in cipher-tool.properties, and its value in
-     cipher-text.properties, which ciphertool.sh encrypts on the node. This covers the master and
-     metrics datasources, the Subversion password, and the analytics datasources if Spark's
-     executors can read the vault. Existing aliases are kept. Once the vault is encrypted, no
-     further passwords are moved into it. -->
+<!-- Moves the datasource and Subversion passwords to WSO2's Secure Vault
+     (facts: vault, secure vault). Each password needs three entries: an alias in its configuration
+     file, the location of that alias in cipher-tool.properties, and its value in
+     cipher-text.properties, which ciphertool.sh later encrypts. Passwords of the analytics
+     datasources are moved only if Spark's executors can read the vault. Existing aliases are kept,
+     and nothing is added to a vault that is already encrypted. -->
 <part>
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml" when="vault.isOn">
         <set id="vault.master.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"

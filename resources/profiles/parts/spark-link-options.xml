@@ -1,6 +1,6 @@
-<!-- EI 6.0.0 to 6.1.1 read the folders below Spark's symbolic link only from these Java options.
-     The paths must not be simplified, because "link/.." means the parent folder of the link's
-     target (facts: spark, link options). -->
+<!-- Sets the Java options that make Enterprise Integrator 6.0.0 to 6.1.1 access its folders through
+     Spark's symbolic link. Do not simplify the ".." in the paths, because "link/.." means the
+     parent folder of the link's target (facts: spark, link options). -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <java-option id="launcher.link.configuration" at="-Dcarbon.das.symlink.config.dir.path" value="${spark.symbolicLink}/conf"

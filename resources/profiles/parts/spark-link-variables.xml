@@ -1,6 +1,6 @@
-<!-- EI 6.2.0 and 6.3.0 read the folders below Spark's symbolic link from these environment
-     variables. WSO2's guide changes the first one in load-spark-env-vars.sh, but the launcher sets
-     all six again after running that script. This part therefore edits the launcher instead
+<!-- Sets the environment variables that make Enterprise Integrator 6.2.0 and 6.3.0 access its
+     folders through Spark's symbolic link. They are set in the start script, because that script
+     overrides any values from load-spark-env-vars.sh, the file that WSO2's guide edits
      (facts: spark, link options). -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
