@@ -95,7 +95,8 @@ QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
     bar->setExpanding(false);
     for (const QString &tab : tabs)
         bar->addTab(tab);
-    // A fixed set of tabs keeps its full width, so the widgets beside the bar shrink instead.
+    // If the tabs are known in advance, never shrink the tab bar. In a narrow window, the widgets
+    // beside it shrink instead.
     if (!tabs.isEmpty())
         bar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
     return bar;

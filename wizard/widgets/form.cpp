@@ -136,7 +136,8 @@ void Form::scrollTo(QWidget *widget)
         QApplication::sendPostedEvents(this->widget(), QEvent::LayoutRequest);
         const QRect widgetRect(widget->mapTo(this->widget(), QPoint()), widget->size());
         ensureVisible(widgetRect.left(), widgetRect.bottom(), 0, 1);
-        // Scroll to the top last, so that the top wins if the widget is taller than the form.
+        // Scroll to the widget's top edge last, so that this edge stays visible if the widget is
+        // taller than the form.
         ensureVisible(widgetRect.left(), widgetRect.top(), 0, 0);
     });
 }

@@ -38,16 +38,18 @@ public:
 
     /// Updates all fields from `plan` and shows their issues without delay.
     void load(const ClusterPlan &plan);
-    /// Focuses the visible field for `planKey`, or else for its nearest parent key. Returns false
-    /// if there is no such field.
+    /// Focuses the visible field for the plan setting `planKey`, such as "cluster/domain". If there
+    /// is none, tries the parent paths, such as "cluster". Returns false if no field is found.
     bool focusField(const QString &planKey);
-    /// Selects the database connection that the fields with "connections/*" keys edit. The plan
-    /// must contain a connection called `name`. By default, the fields edit the first connection.
+    /// Selects the database connection that the form edits: `name` replaces the "*" in field keys
+    /// such as "connections/*/host". The plan must contain that connection. The default is the
+    /// first one.
     void setConnection(const QString &name) { m_connectionName = name; }
-    /// Returns `fieldKey` with "connections/*" replaced by the name set with setConnection(), if
-    /// any.
+    /// Replaces the wildcard in `fieldKey` with the name passed to setConnection(), if any:
+    /// "connections/*/host" becomes "connections/server2/host".
     QString toPlanKey(const QString &fieldKey) const;
-    /// Returns `planKey` with the name of the edited connection replaced by "*".
+    /// Replaces the name of the edited database connection in `planKey` with a wildcard:
+    /// "connections/server2/host" becomes "connections/*/host".
     QString toFieldKey(const QString &planKey) const;
     /// Scrolls `widget` fully into view, after pending layout changes have been applied.
     void scrollTo(QWidget *widget);

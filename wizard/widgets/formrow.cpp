@@ -28,7 +28,8 @@ namespace {
 /// A large stretch factor lets fields grow to their maximum width before the trailing spacer grows.
 constexpr int kFieldStretch = 1000;
 
-/// Returns the widget that really receives the focus for `field`, and that screen readers describe.
+/// Returns the widget that receives the keyboard focus on behalf of `field`. Screen readers
+/// describe this widget, so accessible texts must be set on it.
 QWidget &focusTarget(QWidget &field)
 {
     return field.focusProxy() == nullptr ? field : *field.focusProxy();
@@ -62,14 +63,14 @@ FormRow::FormRow(Form &form) : m_form(form)
     m_fieldLayout->setSpacing(grid.lines(1.0 / 2));
     m_fieldLayout->addStretch(1);
     column->addLayout(m_fieldLayout);
-    m_belowLayout = new QVBoxLayout;
-    m_belowLayout->setSpacing(grid.lines(2.0 / 5));
-    m_belowLayout->setContentsMargins(directionalMargins(form.labelColumnWidth(), 0, 0, 0));
-    column->addLayout(m_belowLayout);
+    m_belowFieldsLayout = new QVBoxLayout;
+    m_belowFieldsLayout->setSpacing(grid.lines(2.0 / 5));
+    m_belowFieldsLayout->setContentsMargins(directionalMargins(form.labelColumnWidth(), 0, 0, 0));
+    column->addLayout(m_belowFieldsLayout);
     m_explanation = new SecondaryLabel;
     m_explanation->setContentsMargins(0, 0, 0, grid.lines(1.0 / 3));
     m_explanation->hide();
-    m_belowLayout->addWidget(m_explanation);
+    m_belowFieldsLayout->addWidget(m_explanation);
 }
 
 QLineEdit *FormRow::addLineEdit(const LineField &field)
@@ -205,7 +206,7 @@ QLabel *FormRow::addSecondaryText(const QString &objectName)
 
 void FormRow::addWidgetBelow(QWidget *widget)
 {
-    m_belowLayout->insertWidget(m_belowLayout->count() - 1, widget, 0, Qt::AlignLeft);
+    m_belowFieldsLayout->insertWidget(m_belowFieldsLayout->count() - 1, widget, 0, Qt::AlignLeft);
 }
 
 void FormRow::setExplanation(const QString &text)
@@ -222,12 +223,12 @@ void FormRow::load(const ClusterPlan &plan)
     }
 }
 
-void FormRow::showIssues(const QList<Issue> &issues, bool onlyUpdateShown)
+void FormRow::showIssues(const QList<Issue> &issues, bool suppressNewIssues)
 {
     for (Binding &binding : m_bindings) {
         const auto found = std::ranges::find(issues, binding.fieldKey, &Issue::where);
         const Issue *issue = found == issues.end() ? nullptr : &*found;
-        if (!onlyUpdateShown || issue == nullptr || binding.issue->ruleId() == issue->id)
+        if (!suppressNewIssues || issue == nullptr || binding.issue->ruleId() == issue->id)
             showIssue(binding, issue);
     }
 }
@@ -287,7 +288,7 @@ void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
     auto *issue = new FieldIssue;
     issue->setObjectName(field->objectName() + u"Finding"_s);
     // Place the issue below the field and above the row's explanation.
-    m_belowLayout->insertWidget(m_belowLayout->count() - 1, issue);
+    m_belowFieldsLayout->insertWidget(m_belowFieldsLayout->count() - 1, issue);
     m_bindings.append({.fieldKey = fieldKey,
                        .field = field,
                        .issue = issue,
@@ -336,7 +337,7 @@ void FormRow::updateMetrics()
         // Subtract the spacing that the layout adds between the label and the field.
         m_firstLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
     }
-    m_belowLayout->setContentsMargins(directionalMargins(m_form.labelColumnWidth(), 0, 0, 0));
+    m_belowFieldsLayout->setContentsMargins(directionalMargins(m_form.labelColumnWidth(), 0, 0, 0));
     for (const Binding &binding : std::as_const(m_bindings)) {
         if (binding.width <= 0)
             continue;

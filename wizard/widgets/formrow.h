@@ -32,12 +32,13 @@ inline constexpr qreal kNameWidth = 36;
 inline constexpr qreal kHostWidth = 45;
 inline constexpr qreal kFullWidth = 0; ///< No width limit. Use it for paths and URLs.
 
-// Each field is bound to a key of the plan. The field's label, help text and value range come from
-// the definition of that setting in model/plan/settings.cpp.
+// Each field edits one plan setting, identified by a path such as "cluster/domain". The field's
+// label, help text and value range are defined for that setting in model/plan/settings.cpp.
 
 /// Describes a line edit for FormRow::addLineEdit().
 struct LineField {
-    QString fieldKey;         ///< The plan key to edit, such as "cluster/domain".
+    /// The path of the plan setting to edit, such as "cluster/domain".
+    QString fieldKey;
     QString objectName;       ///< The widget's object name, such as "clusterDomainEdit".
     qreal width = kNameWidth; ///< The maximum width in character widths, or kFullWidth.
     QString placeholder = {};
@@ -49,7 +50,8 @@ struct LineField {
     std::function<void(ClusterPlan &)> onEditingFinished = {};
 };
 
-/// Describes a combo box for FormRow::addComboBox(). `read` and `write` exchange an item index.
+/// Describes a combo box for FormRow::addComboBox(). `read` returns the index of the item to
+/// select, and `write` stores the selected index in the plan.
 struct ChoiceField {
     QString fieldKey;
     QString objectName;
@@ -83,7 +85,8 @@ public:
     QPushButton *addButton(const QString &text, const QString &objectName);
     /// Adds a button at the far end of the row. Nothing else may be added to the row afterwards.
     QPushButton *addEndButton(const QString &text, const QString &objectName);
-    /// Shows the issues of an additional key at `field`, which is already part of this row.
+    /// Also shows the validation issues of the plan setting `fieldKey` below `field`, which must
+    /// already be in this row.
     void addIssueKey(const QString &fieldKey, QWidget *field)
     {
         addBinding(fieldKey, field, kFullWidth, {});
@@ -99,9 +102,9 @@ public:
     QLabel *explanation() const { return m_explanation; }
 
     void load(const ClusterPlan &plan);
-    /// Shows the first of `issues` for each field. If `onlyUpdateShown` is true, issues that are
+    /// Shows the first of `issues` for each field. If `suppressNewIssues` is true, issues that are
     /// already shown are updated or removed, but no new issue appears.
-    void showIssues(const QList<Issue> &issues, bool onlyUpdateShown);
+    void showIssues(const QList<Issue> &issues, bool suppressNewIssues);
     /// Returns the field for `fieldKey`, or nullptr if this row has no such field.
     QWidget *fieldForKey(const QString &fieldKey) const;
 
@@ -115,7 +118,8 @@ private:
         QWidget *field = nullptr;
         QAction *iconAction = nullptr; ///< The severity icon inside a line edit, if shown.
         FieldIssue *issue = nullptr;
-        QString description; ///< The accessible description to restore after an issue.
+        /// The field's normal description for screen readers, restored when its issue is resolved.
+        QString description;
         qreal width = 0;
         LoadFunction load;
     };
@@ -130,7 +134,7 @@ private:
 
     Form &m_form;
     QHBoxLayout *m_fieldLayout;
-    QVBoxLayout *m_belowLayout;
+    QVBoxLayout *m_belowFieldsLayout;
     QLabel *m_firstLabel = nullptr;
     QLabel *m_explanation = nullptr;
     QList<Binding> m_bindings;

@@ -130,7 +130,9 @@ int IssueStrip::expandedHeight(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAll)
-        height += Grid(this).lines(2); // Keep the height of the removed "4 more" button.
+        // Add the height of the "4 more" button, which is gone once all issues are listed, so that
+        // the strip does not change size.
+        height += Grid(this).lines(2);
     return height;
 }
 
@@ -138,17 +140,19 @@ void IssueStrip::resizeEvent(QResizeEvent *event)
 {
     QFrame::resizeEvent(event);
     if (heightForWidth(width()) != height())
-        updateGeometry(); // The table's position is only known after the page has been laid out.
+        // Recompute the strip's height, which depends on the table's position. That position is
+        // only known after the page has been laid out.
+        updateGeometry();
     layOutChildren();
 }
 
 void IssueStrip::layOutChildren()
 {
-    const QRect inside = rect().adjusted(1, 1, -1, -1);
-    m_scrollArea->setGeometry(inside);
+    const QRect innerRect = rect().adjusted(1, 1, -1, -1);
+    m_scrollArea->setGeometry(innerRect);
     m_scrollArea->setVisible(!isCollapsed());
     if (m_collapsedRow != nullptr) {
-        m_collapsedRow->setGeometry(inside);
+        m_collapsedRow->setGeometry(innerRect);
         m_collapsedRow->setVisible(isCollapsed());
     }
 }

@@ -20,8 +20,8 @@ class IssueStrip : public QFrame {
     Q_OBJECT
 
 public:
-    /// Creates a strip that shows the session's issues under `keyPrefixes` and keeps them up to
-    /// date.
+    /// Creates a strip that lists the validation issues whose setting paths start with one of
+    /// `keyPrefixes`, such as "nodes". The strip updates itself when the issues change.
     IssueStrip(PlanSession &session, QStringList keyPrefixes, QWidget *parent);
     void setKeyPrefixes(const QStringList &keyPrefixes);
     /// Sets issues that come from the page instead of the session, such as test results. They are
@@ -37,10 +37,11 @@ public:
     int heightForWidth(int width) const override;
 
 signals:
-    /// Emitted when the user activates an issue. The page should focus the field for `planKey`.
+    /// Emitted when the user activates an issue. The page should focus the field of the affected
+    /// setting, whose path is `planKey`, such as "nodes/1/port".
     void activated(const QString &planKey);
-    /// Emitted after a fix was applied, unless the focus has moved to another button of the strip.
-    /// The page should focus the field for `planKey`.
+    /// Emitted after the user has applied an issue's automatic fix, so that the page can focus the
+    /// field of the setting `planKey`. Not emitted if the focus has moved to the next fix button.
     void fixed(const QString &planKey);
 
 protected:

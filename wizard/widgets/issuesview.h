@@ -22,7 +22,8 @@ struct IssueRow {
     QString detail = {};
     /// The source of the issue as FILE:LINE, with the number of occurrences if there are several.
     QString location = {};
-    /// The plan key whose field is focused when the user activates the row. May be empty.
+    /// The path of the plan setting, such as "cluster/domain", whose field is focused when the user
+    /// activates the row. May be empty.
     QString planKey = {};
     /// The whole issue as one line of plain text, for copying to the clipboard.
     QString reportLine = {};
@@ -45,7 +46,8 @@ public:
     void selectFirst();
 
 signals:
-    /// Emitted when the user activates a row that refers to a key of the plan.
+    /// Emitted when the user activates an issue about a plan setting. `planKey` is the setting's
+    /// path, such as "cluster/domain".
     void chosen(const QString &planKey);
 
 protected:

@@ -38,9 +38,9 @@ void PageBody::resizeEvent(QResizeEvent *event)
     resizeContent();
 }
 
-/// Resizes the content to fill the viewport, but not below its minimum height. With
-/// setWidgetResizable(), the page would scroll as soon as a table got less than its preferred
-/// height.
+/// Resizes the content to fill the viewport, but not below its minimum height.
+/// QScrollArea::setWidgetResizable() is not used, because the page would then scroll instead of
+/// letting a table shrink below its preferred height.
 void PageBody::resizeContent()
 {
     const QSize viewportSize = viewport()->size();

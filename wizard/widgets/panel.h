@@ -9,9 +9,9 @@ class Panel : public QFrame {
     Q_OBJECT
 
 public:
-    /// The panel's background colour. Use Base for read-only content and Window for input controls.
-    /// Choice uses Base in a light palette and Window in a dark one, where the outlines of controls
-    /// are invisible on Base.
+    /// Selects the panel's background colour: QPalette::Base for read-only content, or
+    /// QPalette::Window for input controls. Surface::Choice is Base in a light theme and Window in
+    /// a dark theme, where the outlines of controls would be invisible on Base.
     enum class Surface : quint8 { Base, Window, Choice };
 
     explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base);

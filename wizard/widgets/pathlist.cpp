@@ -47,7 +47,9 @@ PathList::PathList(const QString &id, int visibleRows, const PathListTexts &text
     buttons->addStretch();
     layout->addLayout(buttons);
     setFocusProxy(m_list);
-    setFocusPolicy(Qt::StrongFocus); // Lets setTabOrder() on this widget position the list.
+    // Accept the focus, so that callers can pass this wrapper to setTabOrder() to place the inner
+    // list in the tab order.
+    setFocusPolicy(Qt::StrongFocus);
     connect(addButton, &QPushButton::clicked, this, &PathList::addRequested);
     connect(m_removeButton, &QPushButton::clicked, this, &PathList::removeSelected);
     connect(m_list, &QListWidget::itemSelectionChanged, this,

@@ -28,7 +28,8 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
     for (; spareWidth < 0 && count > 0; ++spareWidth)
         --std::ranges::max_element(columns)->first;
     for (int remainingColumns = count; const auto &[width, column] : std::as_const(columns)) {
-        // Dividing by the remaining count ensures that no pixel is lost to rounding.
+        // Give each column an equal share of the width that is still left, so that no pixel is lost
+        // to rounding.
         const int extraWidth = spareWidth / remainingColumns--;
         header->resizeSection(column, width + extraWidth);
         spareWidth -= extraWidth;

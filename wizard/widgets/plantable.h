@@ -56,7 +56,9 @@ private:
     QList<qreal> m_minimumColumnWidths;
     bool m_fitsColumnsToWidth = false;
     int m_minimumRows = 2;
-    int m_maximumRows = 0; ///< If 0, the size hint is m_minimumRows and a layout may add height.
+    /// The maximum height of the table in rows. If 0, there is no maximum: the table asks for
+    /// m_minimumRows rows and the layout may make it taller.
+    int m_maximumRows = 0;
 };
 
 /// Creates a table whose rows can be selected but not edited. `minimumWidths` are in character

@@ -12,7 +12,8 @@ namespace das {
 
 namespace {
 
-constexpr int kShadowRings = 9;
+/// The width of the drop shadow in pixels. It is painted as one translucent layer per pixel.
+constexpr int kShadowWidth = 9;
 
 QList<QWidget *> reachableTabStops(const QWidget *container)
 {
@@ -30,7 +31,7 @@ Popover::Popover(QWidget *host) : QFrame(host), m_content(new QWidget)
     setBackgroundRole(QPalette::Window);
     hide();
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(kShadowRings, kShadowRings, kShadowRings, kShadowRings);
+    layout->setContentsMargins(kShadowWidth, kShadowWidth, kShadowWidth, kShadowWidth);
     layout->addWidget(m_content);
     const Grid grid(this);
     m_content->setContentsMargins(grid.lines(), grid.lines(3.0 / 4), grid.lines(),
@@ -49,7 +50,7 @@ void Popover::openAt(QWidget *anchor, int width)
 {
     m_previousFocus = QApplication::focusWidget();
     const QWidget *host = parentWidget();
-    const int outerWidth = std::min(width + 2 * kShadowRings, host->width());
+    const int outerWidth = std::min(width + 2 * kShadowWidth, host->width());
     setFixedWidth(outerWidth);
     const int preferredHeight = layout()->hasHeightForWidth()
                                     ? layout()->totalHeightForWidth(outerWidth)
@@ -60,7 +61,7 @@ void Popover::openAt(QWidget *anchor, int width)
     const int top = anchorBottom.y() + outerHeight <= host->height()
                         ? anchorBottom.y()
                         : anchorBottom.y() - anchor->height() - outerHeight;
-    move(std::clamp(anchorBottom.x() - kShadowRings, 0, host->width() - outerWidth),
+    move(std::clamp(anchorBottom.x() - kShadowWidth, 0, host->width() - outerWidth),
          std::max(0, top));
     show();
     raise();
@@ -123,9 +124,10 @@ void Popover::paintEvent(QPaintEvent * /*event*/)
     painter.setPen(Qt::NoPen);
     painter.setBrush(QColor(0, 0, 0, isDark(palette()) ? 13 : 5));
     const qreal radius = Grid(this).lines(1.0 / 5);
-    for (int ring = 0; ring < kShadowRings; ++ring)
-        painter.drawRoundedRect(rect().adjusted(ring, ring, -ring, -ring),
-                                radius + kShadowRings - ring, radius + kShadowRings - ring);
+    for (int shadowLayer = 0; shadowLayer < kShadowWidth; ++shadowLayer)
+        painter.drawRoundedRect(
+            rect().adjusted(shadowLayer, shadowLayer, -shadowLayer, -shadowLayer),
+            radius + kShadowWidth - shadowLayer, radius + kShadowWidth - shadowLayer);
     paintCard(painter, *this, m_content->geometry(),
               palette().color(QPalette::Active, QPalette::Window));
 }

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Sends announcements to screen readers, for which Qt has no event before version 6.8. Screen
-/// readers on Linux read a notification when it is shown; those on other systems read an alert.
+/// A helper widget that makes screen readers speak a text, because Qt has no announcement event
+/// before version 6.8. It sends both a "show" event (for Linux) and an alert (for other systems).
 class Announcer : public QWidget {
     Q_OBJECT
 

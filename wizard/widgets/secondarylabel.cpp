@@ -28,7 +28,7 @@ void SecondaryLabel::setSecondary(bool on)
 
 int SecondaryLabel::heightForWidth(int width) const
 {
-    const MeasuredContent cacheKey{text(), font(), contentsMargins()};
+    const HeightCacheKey cacheKey{text(), font(), contentsMargins()};
     if (cacheKey != m_heightCacheKey) {
         m_heightCacheKey = cacheKey;
         m_heightCache.clear();

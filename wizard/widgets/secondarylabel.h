@@ -18,7 +18,8 @@ public:
     /// Sets the font size relative to the application's font, such as 0.9 for counts and durations.
     void setScale(qreal scale);
 
-    /// Caches its results, because layouts call it often and each call wraps the whole text.
+    /// Returns the height of the wrapped text. Results are cached, because layouts call this
+    /// function often and wrapping is slow.
     int heightForWidth(int width) const override;
 
 protected:
@@ -27,17 +28,17 @@ protected:
 private:
     void applyColour();
 
-    /// The properties that the cached heights depend on.
-    struct MeasuredContent {
+    /// The text, font and margins for which the cached label heights were computed.
+    struct HeightCacheKey {
         QString text;
         QFont font;
         QMargins margins;
 
-        bool operator==(const MeasuredContent &) const = default;
+        bool operator==(const HeightCacheKey &) const = default;
     };
 
     bool m_isSecondary = true;
-    mutable MeasuredContent m_heightCacheKey;
+    mutable HeightCacheKey m_heightCacheKey;
     mutable QHash<int, int> m_heightCache; ///< The label's height, keyed by width.
 };
 

@@ -50,8 +50,8 @@ SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, Q
     setObjectName(u"sidePanel"_s);
     setBackgroundRole(QPalette::Base);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(
-        directionalMargins(0, 0, 1, 0)); // Leave room for the separator line.
+    // Leave one pixel for the line that separates the side panel from the page.
+    layout->setContentsMargins(directionalMargins(0, 0, 1, 0));
     layout->setSpacing(0);
     layout->addWidget(createHeader(undoStack, planMenu));
     layout->addWidget(m_stepList, 1);

@@ -9,8 +9,8 @@ class StateDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    /// The item data role for a cell's icon name. As header data, it is a bool that is true if the
-    /// column has icons.
+    /// The item data role that holds the name of a cell's icon. In headerData(), the same role
+    /// holds a bool that is true if the column has icons.
     static constexpr int IconRole = Qt::UserRole;
 
     using QStyledItemDelegate::QStyledItemDelegate;

@@ -16,8 +16,8 @@ namespace das {
 
 namespace {
 
-/// Animates all spinners in step. The timer runs only while a spinner is being painted, so an idle
-/// window causes no wake-ups.
+/// Rotates all busy indicators (spinners) in sync. The timer runs only while a spinner is being
+/// painted, so that an idle window uses no CPU time.
 class SpinnerTimer : public QObject {
 public:
     SpinnerTimer()

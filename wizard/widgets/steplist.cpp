@@ -22,8 +22,8 @@ struct StepGeometry {
     {
         const Grid grid(QApplication::font());
         highlight = row.adjusted(grid.lines(1.0 / 3), 0, -grid.lines(1.0 / 3), 0);
-        currentMarker = QRect(highlight.left(), highlight.top() + highlight.height() / 7, 3,
-                              highlight.height() - 2 * (highlight.height() / 7));
+        currentStepMarker = QRect(highlight.left(), highlight.top() + highlight.height() / 7, 3,
+                                  highlight.height() - 2 * (highlight.height() / 7));
         const int iconSize = 16;
         icon = QRect(row.left() + iconSize,
                      row.top() + grid.lines(1.0 / 6) + (grid.lines() - iconSize) / 2, iconSize,
@@ -36,7 +36,7 @@ struct StepGeometry {
     }
 
     QRect highlight;
-    QRect currentMarker;
+    QRect currentStepMarker;
     QRect icon;
     QRect title;
     QRect summary;
@@ -59,13 +59,13 @@ void paintHeading(QPainter *painter, const QStyleOptionViewItem &option, const Q
 QString shortenedToFit(const QString &text, const QFont &font, int width)
 {
     const QFontMetrics metrics(font);
-    QString shortened = text;
-    while (metrics.horizontalAdvance(shortened) > width) {
-        if (!shortened.contains(u", "_s))
-            return metrics.elidedText(shortened, Qt::ElideRight, width);
-        shortened.truncate(shortened.lastIndexOf(u", "_s));
+    QString shortenedText = text;
+    while (metrics.horizontalAdvance(shortenedText) > width) {
+        if (!shortenedText.contains(u", "_s))
+            return metrics.elidedText(shortenedText, Qt::ElideRight, width);
+        shortenedText.truncate(shortenedText.lastIndexOf(u", "_s));
     }
-    return shortened;
+    return shortenedText;
 }
 
 /// Paints a step with its state icon, title and summary, or a section heading.
@@ -90,7 +90,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         return;
     }
     const StepGeometry geometry(option.rect);
-    const auto mirrored = [&option](const QRect &rect) {
+    const auto toVisualRect = [&option](const QRect &rect) {
         return QStyle::visualRect(option.direction, option.rect, rect);
     };
     const bool isCurrent = index.data(StepModel::CurrentRole).toBool();
@@ -104,7 +104,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     }
     const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
     if (isCurrent)
-        painter->fillRect(mirrored(geometry.currentMarker), accent);
+        painter->fillRect(toVisualRect(geometry.currentStepMarker), accent);
     if (isFocusedRow && option.widget != nullptr && option.widget->hasFocus()) {
         painter->setPen(QPen(accent, 2));
         painter->setBrush(Qt::NoBrush);
@@ -115,7 +115,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     // Centre the icon and the title vertically if there is no summary.
     const int titleOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
     if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(*painter, mirrored(geometry.icon.translated(0, titleOffset)),
+        paintStateIcon(*painter, toVisualRect(geometry.icon.translated(0, titleOffset)),
                        stepIconName(state), *view);
     const auto alignment = static_cast<int>(
         QStyle::visualAlignment(option.direction, Qt::AlignLeft | Qt::AlignVCenter));
@@ -123,15 +123,15 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                               const QString &text) {
         painter->setFont(font);
         painter->setPen(colour);
-        painter->drawText(mirrored(rect), alignment,
+        painter->drawText(toVisualRect(rect), alignment,
                           withBidiIsolates(shortenedToFit(text, font, rect.width())));
     };
     const QColor textColour = option.palette.color(QPalette::Active, QPalette::Text);
-    const QColor secondary = secondaryText(option.palette, QPalette::Base);
+    const QColor secondaryColour = secondaryText(option.palette, QPalette::Base);
     drawLine(geometry.title.translated(0, titleOffset),
              scaledFont(QApplication::font(), 1, isCurrent ? QFont::DemiBold : QFont::Normal),
-             isEnabled || isCurrent ? textColour : secondary, title);
-    drawLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondary, summary);
+             isEnabled || isCurrent ? textColour : secondaryColour, title);
+    drawLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondaryColour, summary);
     painter->restore();
 }
 

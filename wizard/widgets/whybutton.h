@@ -4,15 +4,16 @@
 
 namespace das {
 
-/// The "Why?" button beside an issue. It shows the product fact behind the issue's rule, and the
-/// source of that fact.
+/// The "Why?" button beside a validation issue. It shows the documented product behaviour that
+/// causes the issue, and where that behaviour is documented.
 class WhyButton : public QToolButton {
     Q_OBJECT
 
 public:
     WhyButton();
 
-    /// Sets the rule to explain. The button is hidden if the rule has no documented fact.
+    /// Sets the validation rule to explain. The button is hidden if no explanation is documented
+    /// for that rule.
     void setRule(const QString &ruleId);
 
 private:
