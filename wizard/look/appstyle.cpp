@@ -48,21 +48,23 @@ QString withBidiIsolates(const QString &text)
 {
     if (!QApplication::isRightToLeft() || text.isEmpty())
         return text;
-    const QString isolatedMatch = u"\u2066\\1\u2069"_s;
-    static const QRegularExpression allLeftToRight(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
-    // Matches a path, number or Latin phrase from its leading sign to its last character. Trailing
-    // punctuation and enclosing brackets are excluded, because they belong to the sentence.
-    static const QRegularExpression leftToRightRun(
+    const QString bidiIsolateReplacement = u"\u2066\\1\u2069"_s;
+    static const QRegularExpression leftToRightOnlyPattern(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
+    // Matches a piece of left-to-right text, such as "/dfs/data" or "+25", inside a right-to-left
+    // sentence. Trailing punctuation and enclosing brackets belong to the sentence and are not
+    // matched.
+    static const QRegularExpression leftToRightPhrasePattern(
         u"([-+\u2212/~.&$<{]*[A-Za-z0-9]"
         "(?:(?:[!-'*+/0-9<-~\u2212 -]|[.,:;](?! [^0-9])|\\([!-'*-~ ]*\\))*"
         "(?:[A-Za-z0-9/%}>*+]|\\([!-'*-~ ]*\\)))?)"_s);
-    // Remove the isolates that translations put around arguments. They would split a phrase such as
-    // "7611 Thrift" into two runs and swap the words.
-    static const QRegularExpression isolateMarks(u"[\u2066-\u2069]"_s);
-    const QString strippedText = QString(text).remove(isolateMarks);
+    // Remove the Unicode bidi isolate characters that translations put around arguments. Otherwise,
+    // the words of a phrase such as "7611 Thrift" would be displayed in reverse order.
+    static const QRegularExpression bidiIsolatePattern(u"[\u2066-\u2069]"_s);
+    const QString strippedText = QString(text).remove(bidiIsolatePattern);
     return QString(strippedText)
-        .replace(allLeftToRight.match(strippedText).hasMatch() ? allLeftToRight : leftToRightRun,
-                 isolatedMatch);
+        .replace(leftToRightOnlyPattern.match(strippedText).hasMatch() ? leftToRightOnlyPattern
+                                                                       : leftToRightPhrasePattern,
+                 bidiIsolateReplacement);
 }
 
 AppStyle::AppStyle(const QString &baseStyleName)

@@ -46,10 +46,10 @@ QPalette paletteOf(const ColourScheme &scheme)
     placeholderColour.setAlphaF(0.5F);
     palette.setColor(QPalette::PlaceholderText, placeholderColour);
     const bool isDarkScheme = QColor(scheme.window).lightness() < 128;
-    const QColor disabled(isDarkScheme ? 0x6d7175 : 0xa8aaac);
+    const QColor disabledTextColour(isDarkScheme ? 0x6d7175 : 0xa8aaac);
     for (const QPalette::ColorRole role :
          {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
-        palette.setColor(QPalette::Disabled, role, disabled);
+        palette.setColor(QPalette::Disabled, role, disabledTextColour);
     palette.setColor(QPalette::Disabled, QPalette::Base, QColor(scheme.window));
     return palette;
 }

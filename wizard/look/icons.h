@@ -23,8 +23,9 @@ QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &symb
 QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symbolColour,
                    QSize size, qreal devicePixelRatio);
 
-/// Returns the colour of the enabled icon `name`. State icons such as "ok" and "error" have their
-/// own colours, "todo", "skipped" and "locked" are muted, and all others use ButtonText.
+/// Returns the colour in which the icon `name` is drawn when enabled. State icons such as "ok" and
+/// "error" have their own colours. "todo", "skipped" and "locked" are grey, and all other icons use
+/// QPalette::ButtonText.
 QColor iconColour(const QString &name, const QPalette &palette);
 
 } // namespace das
