@@ -13,7 +13,7 @@
 #include <QTextBrowser>
 
 // Q_INIT_RESOURCE cannot be used inside a namespace.
-static void initialiseGuide()
+static void initGuideResource()
 {
     Q_INIT_RESOURCE(guide);
 }
@@ -71,9 +71,9 @@ void showQuestion(QMessageBox *box, const QString &yes, QMessageBox::ButtonRole 
                   const QString &no, const std::function<void(bool)> &answer)
 {
     QPushButton *accept = box->addButton(yes, yesRole);
-    QPushButton *refuse = box->addButton(no, QMessageBox::RejectRole);
-    box->setDefaultButton(yesRole == QMessageBox::DestructiveRole ? refuse : accept);
-    box->setEscapeButton(refuse);
+    QPushButton *rejectButton = box->addButton(no, QMessageBox::RejectRole);
+    box->setDefaultButton(yesRole == QMessageBox::DestructiveRole ? rejectButton : accept);
+    box->setEscapeButton(rejectButton);
     QObject::connect(box, &QMessageBox::finished, box,
                      [box, accept, answer] { answer(box->clickedButton() == accept); });
     box->open();
@@ -118,15 +118,15 @@ void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAn
     QMessageBox *box =
         newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName));
     QPushButton *save = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
-    QPushButton *discard =
+    QPushButton *discardButton =
         box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
-    QPushButton *keepEditing = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
+    QPushButton *keepEditingButton = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
     box->setDefaultButton(save);
-    box->setEscapeButton(keepEditing);
-    connect(box, &QMessageBox::finished, box, [box, save, discard, callback] {
+    box->setEscapeButton(keepEditingButton);
+    connect(box, &QMessageBox::finished, box, [box, save, discardButton, callback] {
         if (box->clickedButton() == save)
             callback(SaveAnswer::Save);
-        else if (box->clickedButton() == discard)
+        else if (box->clickedButton() == discardButton)
             callback(SaveAnswer::CloseWithoutSaving);
         else
             callback(SaveAnswer::KeepEditing);
@@ -161,7 +161,7 @@ void Dialogs::showHelp(const QString &title, const QString &text, const QList<Fi
     for (const FieldHelp &field : fields)
         html += u"<p><b>%1</b><br>%2</p>"_s.arg(field.label.toHtmlEscaped(),
                                                 field.text.toHtmlEscaped());
-    initialiseGuide();
+    initGuideResource();
     html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
         tr("User's guide").toHtmlEscaped());
     openTextViewer(m_window, title)->setHtml(html);

@@ -44,7 +44,7 @@ public:
     virtual void ask(const QString &text, const QString &detail, const QString &acceptText,
                      const QString &rejectText, const std::function<void(bool)> &callback);
     /// Asks the user to confirm an action that overwrites, discards or stops something. The default
-    /// button is `no`, so that neither Enter nor Escape starts the action.
+    /// button is the one that cancels, so that neither Enter nor Escape starts the action.
     virtual void confirm(const QString &text, const QString &detail, const QString &yes,
                          const QString &no, const std::function<void(bool)> &answer);
     virtual void showText(const QString &text, const QString &detail);

@@ -60,13 +60,13 @@ public:
     /// Creates the page for a step that is registered in steps/stepnames.cpp. `subtitle` is one
     /// line that explains the purpose of the page.
     PlanPage(PlanSession &session, const QString &stepId, const QString &subtitle);
-    /// Creates a page that shows the plan keys starting with `keyPrefixes` and the issues of these
-    /// keys.
+    /// Creates a page for the plan settings whose paths start with one of `keyPrefixes`, such as
+    /// "spark". The page also shows the validation issues of these settings.
     PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList keyPrefixes);
 
     const QString &heading() const { return m_heading; }
     const QStringList &keyPrefixes() const { return m_keyPrefixes; }
-    /// Returns the session's issues for the keys of this page, errors first.
+    /// Returns the validation issues of the settings on this page, errors first.
     QList<Issue> pageIssues() const;
     /// Returns the issues of this page's required fields that the user has not filled in yet.
     QList<Issue> missingValueIssues() const;
@@ -83,10 +83,11 @@ public:
 
     /// Returns the summary that the step list shows for this page, not counting issues.
     virtual StepStatus status() const = 0;
-    /// Returns a reason other than an issue why the user cannot continue, such as "Choose a
-    /// supported pack". Returns an empty string if there is no such reason.
+    /// Returns why the user cannot continue although the page has no validation errors, such as
+    /// "Choose a supported pack". Returns an empty string if nothing else blocks the user.
     virtual QString reasonNotReady() const { return {}; }
-    /// Focuses the field that edits `planKey`. Returns false if the page has no such field.
+    /// Focuses the field for the plan setting `planKey`, such as "cluster/domain". Returns false if
+    /// the page has no such field.
     virtual bool focusField(const QString &planKey);
     /// Focuses the first field whose required value is missing, or else the first field of the
     /// page.
@@ -95,8 +96,8 @@ public:
     virtual void testConnections();
     /// Scrolls to the button that starts the connection tests and focuses it, if the page has one.
     virtual void focusConnectionTest();
-    /// Handles F8 and Shift+F8 on a page that has its own items to visit, such as file changes.
-    /// Returns false to let the wizard go to the next or previous issue instead.
+    /// Moves to the page's next or previous item, such as a file change, when the user presses F8
+    /// or Shift+F8. Returns false to let the wizard go to the next or previous issue instead.
     virtual bool goToNextItem(bool /*forward*/) { return false; }
     /// Returns whether the user must not leave the page right now, for example during a deployment.
     virtual bool blocksNavigation() const { return false; }
@@ -117,7 +118,8 @@ signals:
     /// Emitted when status() or reasonNotReady() changes although the plan has not changed.
     void statusChanged();
     void reloaded();
-    /// Asks the wizard to focus the field for `planKey`, which may be on another page.
+    /// Asks the wizard to focus the field for the plan setting `planKey`, such as "cluster/domain".
+    /// The field may be on another page.
     void goToFieldRequested(const QString &planKey);
     /// Asks the wizard to switch to the step `stepId`, such as "changes".
     void stepRequested(const QString &stepId);
@@ -144,8 +146,9 @@ protected:
     Form *addForm(QVBoxLayout *layout = nullptr);
     /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
     ConnectionPanel *addConnectionPanel(const ConnectionPanelSetup &setup);
-    /// Creates a strip that lists the issues under `keyPrefixes`. Activating an issue calls
-    /// focusField(). The caller adds the strip to a layout, usually below a table.
+    /// Creates a list of the validation issues whose setting paths start with one of `keyPrefixes`,
+    /// such as "nodes". Activating an issue calls focusField(). The caller adds the list to a
+    /// layout, usually below a table.
     IssueStrip *newIssueStrip(const QStringList &keyPrefixes, const QString &objectName);
 
     void changeEvent(QEvent *event) override;
