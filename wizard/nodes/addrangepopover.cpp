@@ -172,9 +172,9 @@ void AddRangePopover::refresh()
 
 QString AddRangePopover::readField(QLineEdit &field, QStringList &values)
 {
-    const Result<QStringList> expanded = expandRange(field.text());
-    values = expanded.value_or(QStringList());
-    const QString problem = expanded ? QString() : expanded.error().message;
+    const Result<QStringList> expandedValues = expandRange(field.text());
+    values = expandedValues.value_or(QStringList());
+    const QString problem = expandedValues ? QString() : expandedValues.error().message;
     QAction *error = field.actions().constFirst();
     error->setVisible(!problem.isEmpty());
     error->setText(problem); // its name, and its tool tip

@@ -40,7 +40,8 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
                                  [this] { paste(); }))
 {
     m_addByRangeAction->setObjectName(u"addByRange"_s);
-    // By default, a tool button strips the mnemonic and the ellipsis from the action's text.
+    // Set the icon text explicitly, because a tool button otherwise strips the mnemonic and the
+    // ellipsis from the action's text.
     for (QAction *textAction : {m_addNodeAction, m_addByRangeAction})
         textAction->setIconText(textAction->text());
     createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,

@@ -41,8 +41,8 @@ public:
     void updateEnabledState();
 
 signals:
-    /// Emitted when the user pastes anything other than one valid value for the current cell. The
-    /// plan has not changed yet: the receiver asks the user how to apply the rows.
+    /// Emitted when the user pastes several cells, or a value that is invalid for the current cell.
+    /// The plan is still unchanged; the connected slot asks the user how to apply the rows.
     void rowsPasted(const QList<QStringList> &cells);
 
 private:
@@ -58,7 +58,8 @@ private:
     void moveRow(int from, int to);
     void applyTypedText(int row, NodeColumn column, const QString &text);
     void toggleRole(int row, NodeColumn column);
-    /// Returns all selected rows if `row` is selected, otherwise only `row`.
+    /// Returns the rows to which an edit in `row` applies: all selected rows if `row` is selected,
+    /// otherwise only `row`.
     QList<int> affectedRows(int row) const;
     QString undoTextFor(const QList<int> &rows) const;
 

@@ -15,7 +15,8 @@ struct ColumnInfo {
     QLatin1StringView key;
     /// A typical long value, used to size the column.
     const char *sampleText = "";
-    /// The untranslated header. If null, the title and the help text come from the setting.
+    /// The untranslated column header. If null, the header and the help text are taken from the
+    /// node setting that `key` names.
     const char *title = nullptr;
     const char *help = nullptr;
     std::optional<Role> role = std::nullopt;
@@ -99,7 +100,7 @@ QList<NodeColumn> columnsOf(NodeView view)
 {
     using enum NodeColumn;
     if (view == NodeView::NamesAndFolders)
-        return {Id, HostName, ManagementHostName, Database, Home, HeapSize, Like};
+        return {Id, HostName, ManagementHostName, Database, Home, HeapSize, TemplateNodeId};
     return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, Offset, Https};
 }
 
@@ -155,7 +156,7 @@ bool isNumberColumn(NodeColumn column)
 bool isNameColumn(NodeColumn column)
 {
     return cellValue({}, column).typeId() == QMetaType::QString && column != NodeColumn::Address &&
-           column != NodeColumn::Like && column != NodeColumn::HeapSize;
+           column != NodeColumn::TemplateNodeId && column != NodeColumn::HeapSize;
 }
 
 QString cellText(const NodePlan &node, NodeColumn column)

@@ -28,7 +28,8 @@ enum class NodeColumn : quint8 {
     Database,
     Home,
     HeapSize,
-    Like
+    /// The ID of another node whose configuration this node copies ("like" in the plan file).
+    TemplateNodeId
 };
 inline constexpr int kNodeColumnCount = 15;
 
@@ -43,14 +44,15 @@ QList<NodeColumn> columnsOf(NodeView view);
 QString columnTitle(NodeColumn column);
 /// Returns the translated help text of the column.
 QString columnHelp(NodeColumn column);
-/// Returns the column's key within a node of the plan file, such as "port". All four role columns
-/// return "roles", and the computed HTTPS column returns an empty string.
+/// Returns the key under which the plan file stores the column's value for a node, such as "port".
+/// All four role columns return "roles", and the computed HTTPS column returns an empty string.
 QString columnKey(NodeColumn column);
 /// Returns a typical long value that is used to size the column, or an empty string if the title
 /// determines the width.
 QString columnSampleText(NodeColumn column);
-/// Returns the column whose translated title, English title or plan key is `name`, ignoring case.
-/// Role columns match by title only. Returns std::nullopt if no column matches.
+/// Returns the column whose translated title, English title or key in the plan file (such as
+/// "portOffset") is `name`, ignoring case. Role columns match by title only. Returns std::nullopt
+/// if no column matches.
 std::optional<NodeColumn> columnNamed(QStringView name);
 /// Returns the role that the column's check box represents, or std::nullopt for other columns.
 std::optional<Role> roleOf(NodeColumn column);

@@ -40,8 +40,9 @@ void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QStrin
         renameNode(plan, rows[i], ids[i]);
 }
 
-/// Returns the value for `row` in a series that starts with `text` in `firstRow`. If `text`
-/// contains the first node's ID, that ID is replaced; otherwise `text` is incremented by `steps`.
+/// Returns the name for `row` when `text` from `firstRow` is filled down. If `text` contains the
+/// first node's ID, that ID is replaced: "db_node1" becomes "db_node2". Otherwise, the number in
+/// `text` is increased by `steps`.
 QString nextNameInSeries(const ClusterPlan &plan, int firstRow, int row, NodeColumn column,
                          const QString &text, int steps)
 {

@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// Sets `column` to `text` in all `rows`. In a name column, only the first row gets `text`
-/// itself and the other rows get names that follow its pattern. Invalid text is ignored.
+/// Sets `column` to `text` in all `rows`. A column of names or paths gets a series instead, such as
+/// "das1", "das2", "das3". Invalid text is ignored.
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
 void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are

@@ -20,15 +20,15 @@ namespace {
 /// closing quote. Two consecutive quotes inside the cell represent one literal quote.
 QString readQuotedCell(const QString &text, qsizetype &position)
 {
-    QString quoted;
+    QString cellContent;
     for (++position; position < text.size(); ++position) {
         if (QStringView(text).sliced(position).startsWith(uR"("")"))
             ++position;
         else if (text[position] == u'"')
             break;
-        quoted += text[position];
+        cellContent += text[position];
     }
-    return quoted;
+    return cellContent;
 }
 
 std::optional<PasteTarget> targetForTitle(const QString &title)
@@ -39,8 +39,8 @@ std::optional<PasteTarget> targetForTitle(const QString &title)
         {u"name"_s, {NodeColumn::Id}},      {u"ip address"_s, {NodeColumn::Address}},
         {u"host"_s, {NodeColumn::Address}}, {u"hostname"_s, {NodeColumn::HostName}},
         {u"offset"_s, {NodeColumn::Offset}}};
-    if (const auto known = titles.find(title.trimmed().toLower()); known != titles.end())
-        return *known;
+    if (const auto titleEntry = titles.find(title.trimmed().toLower()); titleEntry != titles.end())
+        return *titleEntry;
     const std::optional<NodeColumn> column = columnNamed(title);
     return column ? std::optional(PasteTarget{column}) : std::nullopt;
 }
@@ -58,13 +58,14 @@ bool allCellsMatch(const NodePaste &paste, qsizetype column, const auto &predica
 bool looksLikeCheckMark(const QString &cell)
 {
     bool isInteger = false;
-    cell.toInt(&isInteger); // 0 and 1 are more likely port offsets than check marks.
+    // Reject numbers, because a pasted 0 or 1 is more likely a port offset than a yes/no value.
+    cell.toInt(&isInteger);
     NodePlan scratchNode;
     return !isInteger && !setCellText(scratchNode, NodeColumn::Receiver, cell);
 }
 
-/// Guesses the target of a column from its cells. A column of check marks takes the first entry
-/// out of `remainingRoleColumns`.
+/// Guesses from its cells which node property a pasted column contains. A column of yes/no values
+/// is assigned the first role in `remainingRoleColumns`, which is then removed from that list.
 PasteTarget guessTarget(const ClusterPlan &plan, const NodePaste &paste, qsizetype column,
                         QList<NodeColumn> &remainingRoleColumns)
 {
@@ -91,7 +92,8 @@ PasteTarget guessTarget(const ClusterPlan &plan, const NodePaste &paste, qsizety
     return paste.titles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
 }
 
-/// Guesses the target of every pasted column from its cells. No target is assigned twice.
+/// Guesses from its cells which node property each pasted column contains, such as the address. No
+/// property is assigned to two columns.
 QList<PasteTarget> guessTargets(const ClusterPlan &plan, const NodePaste &paste)
 {
     QList<PasteTarget> targets(paste.titles.size());
@@ -179,12 +181,12 @@ private:
         if (!pastedValues.id.isEmpty())
             return m_indexById.value(pastedValues.id.toLower(), m_extendedPlan.nodes.size());
         qsizetype index = 0;
-        while (index < m_extendedPlan.nodes.size() && !canReceiveRow(index, pastedValues))
+        while (index < m_extendedPlan.nodes.size() && !canUpdateNodeFromRow(index, pastedValues))
             ++index;
         return index;
     }
 
-    bool canReceiveRow(qsizetype index, const NodePlan &pastedValues) const
+    bool canUpdateNodeFromRow(qsizetype index, const NodePlan &pastedValues) const
     {
         const NodePlan &node = m_extendedPlan.nodes[index];
         return !m_usedIndexes.contains(index) && (node.ip.isEmpty() || !m_hasNodesWithoutAddress) &&
@@ -225,12 +227,12 @@ private:
 /// Assigns ports that are free on the node's host to new nodes and to nodes that had no address.
 /// Ports that were pasted are not changed.
 void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile, const NodePaste &paste,
-                     QList<PastedNode> &pasted)
+                     QList<PastedNode> &pastedNodes)
 {
-    ClusterPlan settledPlan = plan;
+    ClusterPlan planWithFinalPorts = plan;
     QList<PastedNode *> nodesNeedingPorts;
     QSet<qsizetype> indexesNeedingPorts;
-    for (PastedNode &pastedNode : pasted) {
+    for (PastedNode &pastedNode : pastedNodes) {
         const bool isNew = pastedNode.index >= plan.nodes.size();
         if (!pastedNode.skipReason.isEmpty())
             continue;
@@ -238,29 +240,29 @@ void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile, con
             nodesNeedingPorts.append(&pastedNode);
             indexesNeedingPorts.insert(pastedNode.index);
         } else {
-            settledPlan.nodes[pastedNode.index] = pastedNode.node;
+            planWithFinalPorts.nodes[pastedNode.index] = pastedNode.node;
         }
     }
     QSet<QString> usedAddresses;
-    for (qsizetype i = settledPlan.nodes.size() - 1; i >= 0; --i) {
+    for (qsizetype i = planWithFinalPorts.nodes.size() - 1; i >= 0; --i) {
         if (indexesNeedingPorts.contains(i))
-            settledPlan.nodes.removeAt(i);
+            planWithFinalPorts.nodes.removeAt(i);
         else
-            usedAddresses.insert(settledPlan.nodes[i].ip);
+            usedAddresses.insert(planWithFinalPorts.nodes[i].ip);
     }
-    FreePorts ports(settledPlan, profile);
+    FreePorts ports(planWithFinalPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
-        NodePlan withFreePorts = pastedNode->node;
-        ports.assignPorts(withFreePorts);
+        NodePlan nodeWithFreePorts = pastedNode->node;
+        ports.assignPorts(nodeWithFreePorts);
         const bool keepsPorts =
-            !usedAddresses.contains(withFreePorts.ip) && pastedNode->index < plan.nodes.size();
-        usedAddresses.insert(withFreePorts.ip);
+            !usedAddresses.contains(nodeWithFreePorts.ip) && pastedNode->index < plan.nodes.size();
+        usedAddresses.insert(nodeWithFreePorts.ip);
         if (keepsPorts)
             continue; // An existing node that is alone on its host needs no new ports.
         if (!paste.hasColumn(NodeColumn::Port))
-            pastedNode->node.port = withFreePorts.port;
+            pastedNode->node.port = nodeWithFreePorts.port;
         if (!paste.hasColumn(NodeColumn::Offset))
-            pastedNode->node.portOffset = withFreePorts.portOffset;
+            pastedNode->node.portOffset = nodeWithFreePorts.portOffset;
     }
 }
 
@@ -358,11 +360,11 @@ QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfi
                                      const NodePaste &paste)
 {
     PasteReader reader(plan, paste);
-    QList<PastedNode> pasted;
+    QList<PastedNode> pastedNodes;
     for (const QStringList &row : paste.rows)
-        pasted.append(reader.read(row));
-    assignFreePorts(plan, profile, paste, pasted);
-    return pasted;
+        pastedNodes.append(reader.read(row));
+    assignFreePorts(plan, profile, paste, pastedNodes);
+    return pastedNodes;
 }
 
 QList<int> applyPastedNodes(ClusterPlan &plan, const QList<PastedNode> &nodes)

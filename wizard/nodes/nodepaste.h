@@ -30,7 +30,7 @@ struct PasteTarget {
 /// Parses a list of role names such as "receiver, indexer". Returns std::nullopt if any word is not
 /// a role name.
 std::optional<Roles> parseRoles(const QString &text);
-/// Returns all targets that the user can choose for a pasted column, starting with "Skip".
+/// Returns all node properties to which the user can assign a pasted column, starting with "Skip".
 const QList<PasteTarget> &allPasteTargets();
 QString pasteTargetTitle(const PasteTarget &target);
 
@@ -49,8 +49,8 @@ struct NodePaste {
 
     bool hasColumn(NodeColumn column) const { return targets.contains(PasteTarget{column}); }
 };
-/// Detects a title row and chooses a target for each pasted column. Without a title row, the
-/// targets are guessed from the cell contents.
+/// Detects whether the pasted `cells` start with a title row, and decides which node property each
+/// column contains. Without a title row, the properties are guessed from the cell contents.
 NodePaste analysePaste(const ClusterPlan &plan, QList<QStringList> cells);
 
 /// The node that results from one pasted row.

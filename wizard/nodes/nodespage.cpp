@@ -32,7 +32,8 @@ namespace {
 
 const QStringList kHostNameProbes{u"hosts"_s};
 const QStringList kAdvancedKeys{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
-constexpr int kAdvancedTab = 2; ///< The Advanced tab follows the two NodeView tabs.
+/// The index of the Advanced tab, which follows the two tabs of the node table.
+constexpr int kAdvancedTab = 2;
 
 QToolButton *addToolButton(QLayout *tools, QAction *action, bool showsText)
 {
@@ -57,7 +58,8 @@ NodesPage::NodesPage(PlanSession &session)
       m_actions(new NodeActions(session, *m_model, *m_table)),
       m_tabs(newTabBar(u"nodesViewTabs"_s, tr("View"),
                        {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
-      // Include issues of the deployment pattern, which may not fit the number of nodes.
+      // Also list the issues of the deployment pattern (how roles are spread over the nodes),
+      // because the pattern may require a different number of nodes.
       m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
       m_rangePopover(new AddRangePopover(session, this)),
       m_connectionTests(ConnectionTests::of(session))
@@ -131,13 +133,13 @@ void NodesPage::load(const ClusterPlan &plan)
     if (plan.databases.local.isEmbedded && isEmptyOnAllNodes(&NodePlan::database))
         unusedColumns.append(NodeColumn::Database);
     if (isEmptyOnAllNodes(&NodePlan::templateNodeId) && isEmptyOnAllNodes(&NodePlan::snapshot))
-        unusedColumns.append(NodeColumn::Like);
+        unusedColumns.append(NodeColumn::TemplateNodeId);
     m_table->setUnusedColumns(unusedColumns);
     m_emptyState->setVisible(plan.nodes.isEmpty());
     m_actions->updateEnabledState();
     m_form->load(plan);
-    // Offer persistence only if the product supports it in HA mode
-    // (facts: event processing, state).
+    // Show the option to save the event processor's state only if this product version supports it
+    // in high-availability mode (facts: event processing, state).
     const ProductProfile *profile = session().profile();
     m_persistenceRow->setVisible(profile != nullptr && profile->traits.haPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
@@ -167,8 +169,8 @@ QWidget *NodesPage::buildToolRow()
     for (QAction *action : m_actions->rowActions())
         addToolButton(tools, action, false);
     QToolButton *fillButton = addToolButton(tools, m_actions->fillAction(), false);
-    // Ctrl+click copies values without incrementing them. The action itself cannot check for Ctrl,
-    // because Ctrl is always held down for its shortcut Ctrl+D.
+    // Disconnect the button from its action to handle Ctrl+click, which copies values without
+    // incrementing them. The action cannot test for Ctrl itself, because its shortcut is Ctrl+D.
     disconnect(fillButton, nullptr, m_actions->fillAction(), nullptr);
     connect(fillButton, &QToolButton::clicked, this, [this] {
         m_actions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));

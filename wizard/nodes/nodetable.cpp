@@ -81,9 +81,9 @@ QList<int> NodeTable::selectedRows() const
     for (const QItemSelectionRange &range : selectionModel()->selection())
         for (int row = range.top(); row <= range.bottom(); ++row)
             rows.insert(row);
-    QList<int> ascending(rows.cbegin(), rows.cend());
-    std::ranges::sort(ascending);
-    return ascending;
+    QList<int> sortedRows(rows.cbegin(), rows.cend());
+    std::ranges::sort(sortedRows);
+    return sortedRows;
 }
 
 void NodeTable::selectRows(const QList<int> &rows)
@@ -222,7 +222,8 @@ void NodeTable::buildHeaders()
 
 void NodeTable::handleRowDrag(int /*logical*/, int from, int to)
 {
-    // Revert the header's own move: the rows are reordered by changing the plan instead.
+    // Undo the move that QHeaderView made during the drag. The rows are reordered by changing the
+    // order of the nodes in the plan instead.
     {
         const QSignalBlocker blocker(verticalHeader());
         verticalHeader()->moveSection(to, from);
@@ -262,9 +263,9 @@ QList<NodeColumn> NodeTable::usedColumns() const
 
 void NodeTable::updateColumnVisibility()
 {
-    const QList<NodeColumn> shown = usedColumns();
+    const QList<NodeColumn> visibleColumns = usedColumns();
     for (int column = 0; column < kNodeColumnCount; ++column)
-        setColumnHidden(column, !shown.contains(NodeTableModel::columnAt(column)));
+        setColumnHidden(column, !visibleColumns.contains(NodeTableModel::columnAt(column)));
     updateColumnWidths();
 }
 

@@ -23,15 +23,15 @@ bool isSubsequence(const QList<NodePlan> &part, const QList<NodePlan> &whole)
     return matchedCount == part.size();
 }
 
-/// Returns the end (exclusive) of the run of nodes that starts at `row` in `longer` and is missing
-/// from `shorter`. Returns `row` if both lists have the same node there.
+/// Returns the index after the consecutive nodes, starting at `row`, that `longer` contains and
+/// `shorter` lacks. Returns `row` if both lists have the same node at that index.
 int endOfExtraNodes(const QList<NodePlan> &longer, const QList<NodePlan> &shorter, int row)
 {
     const qsizetype nextCommonRow = row < shorter.size() ? longer.indexOf(shorter[row], row) : -1;
     return static_cast<int>(nextCommonRow < 0 ? longer.size() : nextCommonRow);
 }
 
-/// Returns the columns that show the value of a plan key such as "nodes/1/port".
+/// Returns the table columns that show the plan setting at a path such as "nodes/1/port".
 QList<NodeColumn> columnsForKey(const QString &planKey)
 {
     const QString key = planKey.section(u'/', 2, 2);
@@ -249,21 +249,21 @@ void NodeTableModel::reorder(const QList<NodePlan> &nodes)
         isTaken[row] = true;
         newRows.append(row);
     }
-    const QModelIndexList before = persistentIndexList();
-    QModelIndexList after;
-    for (const QModelIndex &persistent : before)
-        after.append(index(newRows[persistent.row()], persistent.column()));
+    const QModelIndexList oldIndexes = persistentIndexList();
+    QModelIndexList newIndexes;
+    for (const QModelIndex &oldIndex : oldIndexes)
+        newIndexes.append(index(newRows[oldIndex.row()], oldIndex.column()));
     m_nodes = nodes;
-    changePersistentIndexList(before, after);
+    changePersistentIndexList(oldIndexes, newIndexes);
     emit layoutChanged();
 }
 
 void NodeTableModel::replaceValues(const QList<NodePlan> &nodes)
 {
-    const QList<NodePlan> before = m_nodes;
+    const QList<NodePlan> oldNodes = m_nodes;
     m_nodes = nodes;
     for (int row = 0; row < nodes.size(); ++row)
-        if (before[row] != nodes[row])
+        if (oldNodes[row] != nodes[row])
             emit dataChanged(index(row, 0), index(row, kNodeColumnCount - 1));
 }
 
@@ -277,7 +277,8 @@ void NodeTableModel::syncIssues()
         if (!first.isValid())
             continue;
         QList<NodeColumn> columns = columnsForKey(issue.where);
-        // Also mark the address for a port conflict, because ports conflict only on the same host.
+        // If two nodes use the same port, also highlight the address cell, because changing the
+        // address is another way to resolve the conflict.
         if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
             columns.append(NodeColumn::Address);
         for (const NodeColumn column : std::as_const(columns)) {
@@ -306,14 +307,14 @@ QVariant NodeTableModel::textOf(const QModelIndex &index) const
                                        : cellText(m_nodes[index.row()], column);
 }
 
-/// Returns whether the cell holds a generated value, which follows the node's name and address
-/// until the user overrides it.
+/// Returns whether the cell holds a value that was generated from the node's name and address. Such
+/// a value is updated automatically until the user overrides it.
 bool NodeTableModel::isDerived(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
-    const bool follows =
+    const bool isUpdatedAutomatically =
         column == NodeColumn::Home ? m_session.isNew() : m_session.updatesDerivedValues();
-    if (!follows || !isNameColumn(column) || column == NodeColumn::Id)
+    if (!isUpdatedAutomatically || !isNameColumn(column) || column == NodeColumn::Id)
         return false;
     NodePlan scratchNode = m_nodes[index.row()];
     const QString text = cellText(scratchNode, column);
@@ -335,9 +336,9 @@ QString NodeTableModel::httpsPort(int row) const
     const ProductProfile *profile = m_session.profile();
     if (profile == nullptr)
         return {};
-    const auto cached = m_httpsPortCache.constFind(row);
-    if (cached != m_httpsPortCache.constEnd())
-        return *cached;
+    const auto cachedPort = m_httpsPortCache.constFind(row);
+    if (cachedPort != m_httpsPortCache.constEnd())
+        return *cachedPort;
     const QList<EffectivePort> ports = effectivePorts(*profile, m_session.plan(), m_nodes[row]);
     const auto https = std::ranges::find(ports, u"https"_s, &EffectivePort::id);
     const QString text = https == ports.end() ? QString() : QString::number(https->number);

@@ -21,7 +21,8 @@ namespace das {
 
 namespace {
 
-/// The height limit of the preview in rows, including the row of column targets.
+/// The maximum number of visible rows in the preview, including the first row, in which the user
+/// chooses what each column contains.
 constexpr int kMaxVisibleRows = 9;
 
 void applySecondaryStyle(QStandardItem &item)
@@ -45,7 +46,9 @@ QStandardItem *newItem(const QString &text)
     return item;
 }
 
-bool differIn(const PasteTarget &target, const NodePlan &pastedNode, const NodePlan &other)
+/// Returns whether the two nodes have different values for the node property `target`.
+bool nodesDifferInProperty(const PasteTarget &target, const NodePlan &pastedNode,
+                           const NodePlan &other)
 {
     if (target.isRoleList)
         return pastedNode.roles != other.roles;
@@ -91,7 +94,8 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
     connect(m_model, &QStandardItemModel::itemChanged, this, [this](const QStandardItem *item) {
-        // Queue the call: it rebuilds the model while the cell's editor is still open.
+        // Queue the call, because setColumnTarget() rebuilds the model and must not run while the
+        // cell's editor is still open.
         QMetaObject::invokeMethod(
             this,
             [this, column = item->column(), targetIndex = item->text().toInt()] {
@@ -150,7 +154,8 @@ QLayout *PastePopover::buildFooter()
     auto *footer = newLayout<QHBoxLayout>();
     m_generatedNote = new SecondaryLabel(
         tr("Values in italics were generated from the name and the other nodes."));
-    footer->addWidget(m_generatedNote, 1000); // The note gets spare width before the stretch does.
+    // The large stretch factor gives the spare width to the note rather than to the spacer.
+    footer->addWidget(m_generatedNote, 1000);
     footer->addStretch(1);
     QPushButton *cancel = newButton(tr("Cancel"), u"pasteCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &PastePopover::closeAndReturnFocus);
@@ -167,7 +172,8 @@ void PastePopover::setColumnTarget(int column, int targetIndex)
     QList<PasteTarget> &targets = m_paste.targets;
     if (column < 1 || column > targets.size())
         return;
-    // Each target can be filled from only one column, so skip the column that had it before.
+    // A node property can come from only one pasted column. If another column was assigned to this
+    // property, set that column to "Skip".
     if (newTarget != PasteTarget())
         std::ranges::replace(targets, newTarget, PasteTarget());
     targets[column - 1] = newTarget;
@@ -231,7 +237,7 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColu
         const PasteTarget &target = m_paste.targets[i];
         QStandardItem *item = newItem(m_paste.rows[row].value(i));
         if (!isSkipped && !isNew &&
-            differIn(target, pastedNode.node, existingNodes[pastedNode.index]))
+            nodesDifferInProperty(target, pastedNode.node, existingNodes[pastedNode.index]))
             item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         if (target == PasteTarget() || isSkipped)
             applySecondaryStyle(*item);

@@ -62,10 +62,10 @@ Result<QStringList> expandBracket(QStringView bracketContent, qsizetype position
     QStringList values;
     for (const QStringView item : bracketContent.split(u',')) {
         const qsizetype offset = position + (item.data() - bracketContent.data());
-        const Result<QStringList> expanded = expandItem(item.trimmed(), offset);
-        if (!expanded)
-            return expanded;
-        values += *expanded;
+        const Result<QStringList> expandedValues = expandItem(item.trimmed(), offset);
+        if (!expandedValues)
+            return expandedValues;
+        values += *expandedValues;
     }
     return values;
 }
@@ -75,11 +75,11 @@ Result<QStringList> expandPattern(QStringView pattern, qsizetype position)
 {
     QStringList values{QString()};
     const auto append = [&values](const QStringList &suffixes) {
-        QStringList combined;
+        QStringList combinedValues;
         for (const QString &value : std::as_const(values))
             for (const QString &suffix : suffixes)
-                combined.append(value + suffix);
-        values = combined;
+                combinedValues.append(value + suffix);
+        values = combinedValues;
     };
     qsizetype offset = 0;
     while (offset < pattern.size()) {
@@ -129,11 +129,11 @@ Result<QStringList> expandRange(const QString &text)
         if (!isEnd && (isInBrackets || !isSeparator(text[i])))
             continue;
         if (i > begin) {
-            const Result<QStringList> expanded =
+            const Result<QStringList> expandedValues =
                 expandPattern(QStringView(text).sliced(begin, i - begin), begin);
-            if (!expanded)
-                return expanded;
-            values += *expanded;
+            if (!expandedValues)
+                return expandedValues;
+            values += *expandedValues;
             if (values.size() > kMaxRangeSize)
                 return tooManyValuesError(begin);
         }

@@ -13,7 +13,7 @@ namespace {
 
 /// Finds the number to increment in a name. Prefers a number at the end of the text, then a number
 /// before the first dot or slash, then the last number anywhere.
-QRegularExpressionMatch findCounter(const QString &text)
+QRegularExpressionMatch findNumberToIncrement(const QString &text)
 {
     static const QRegularExpression numberAtEnd(u"[0-9]{1,9}\\z"_s);
     static const QRegularExpression numberInFirstLabel(u"\\A[^./]*?([0-9]{1,9})(?=[./])"_s);
@@ -36,33 +36,34 @@ QString withNumberIncremented(const QString &text, qsizetype position, qsizetype
 /// Returns `id` reduced to the characters used in database names: letters, digits and underscores.
 QString databaseSafeId(QString id)
 {
-    static const QRegularExpression notAllowed(u"[^A-Za-z0-9_]"_s);
-    return id.remove(notAllowed);
+    static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9_]"_s);
+    return id.remove(invalidCharacters);
 }
 
 /// Replaces `from` with `to` wherever `from` ends a word in `text`. Returns a null string if
 /// nothing was replaced.
 QString withWordEndingReplaced(const QString &text, const QString &from, const QString &to)
 {
-    // A shorter ID must match a whole word, because it could end an unrelated word by chance.
+    // If `from` is shorter than this, it must match a whole word, because a very short node ID
+    // could be the ending of an unrelated word by chance.
     constexpr qsizetype kMinSuffixLength = 3;
     const auto isPartOfWord = [&text](qsizetype position) {
         return position >= 0 && position < text.size() && text[position].isLetterOrNumber();
     };
     QString result;
-    qsizetype copiedLength = 0;
+    qsizetype endOfLastMatch = 0;
     qsizetype position = from.isEmpty() ? -1 : text.indexOf(from);
     while (position >= 0) {
         const qsizetype end = position + from.size();
         if (!isPartOfWord(end) &&
             (from.size() >= kMinSuffixLength || !isPartOfWord(position - 1))) {
-            result += QStringView(text).sliced(copiedLength, position - copiedLength);
+            result += QStringView(text).sliced(endOfLastMatch, position - endOfLastMatch);
             result += to;
-            copiedLength = end;
+            endOfLastMatch = end;
         }
         position = text.indexOf(from, end);
     }
-    return copiedLength == 0 ? QString() : result + text.sliced(copiedLength);
+    return endOfLastMatch == 0 ? QString() : result + text.sliced(endOfLastMatch);
 }
 
 QStringList nodeValues(const ClusterPlan &plan, QString NodePlan::*member)
@@ -79,7 +80,7 @@ QString incrementedName(const QString &text, int steps)
 {
     if (steps == 0 || text.isEmpty())
         return text;
-    const QRegularExpressionMatch match = findCounter(text);
+    const QRegularExpressionMatch match = findNumberToIncrement(text);
     if (!match.hasMatch()) {
         const qsizetype dot = text.indexOf(u'.');
         return QString(text).insert(dot < 0 ? text.size() : dot, QString::number(steps + 1));
@@ -139,11 +140,11 @@ QString withNodeIdReplaced(const QString &text, const QString &fromId, const QSt
 
 NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles)
 {
-    const auto sameRoles =
+    const auto lastNodeWithSameRoles =
         std::find_if(plan.nodes.crbegin(), plan.nodes.crend(),
                      [roles](const NodePlan &node) { return node.roles == roles; });
-    if (sameRoles != plan.nodes.crend())
-        return *sameRoles;
+    if (lastNodeWithSameRoles != plan.nodes.crend())
+        return *lastNodeWithSameRoles;
     return plan.nodes.isEmpty() ? NodePlan() : plan.nodes.last();
 }
 
@@ -175,7 +176,8 @@ void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan
         node.database = firstUnusedName(incrementedName(templateNode.database, 1),
                                         nodeValues(plan, &NodePlan::database));
     if (node.home.isEmpty())
-        node.home = incrementedFolder(templateNode.home, 1); // Unchanged if it has no number.
+        // Continue the numbering of the installation folders: /opt/das1 becomes /opt/das2.
+        node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
     // Host names are never simply incremented, because the result could name an unrelated host.
