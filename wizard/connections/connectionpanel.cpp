@@ -66,11 +66,11 @@ void ConnectionPanel::start()
     if (currentCounts.targets == 0 || currentCounts.running > 0)
         return;
     m_note.clear();
-    const QStringList missing = m_tests.missingPasswords(m_setup.probes);
-    m_needsPassword = !missing.isEmpty();
+    const QStringList missingPasswordNames = m_tests.missingPasswords(m_setup.probes);
+    m_needsPassword = !missingPasswordNames.isEmpty();
     if (m_needsPassword) {
         refresh();
-        emit passwordRequired(passwordKey(missing.first()));
+        emit passwordRequired(passwordKey(missingPasswordNames.first()));
         return;
     }
     m_tests.start(m_setup.probes);
@@ -117,7 +117,7 @@ void ConnectionPanel::refresh()
     const bool hasEnded = std::exchange(m_wasRunning, isRunning) && !isRunning;
     if (!hasEnded)
         return;
-    announceEnd(currentCounts);
+    announceTestResult(currentCounts);
     emit ended();
 }
 
@@ -140,7 +140,7 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
     return text.isEmpty() ? tr("Not tested") : text;
 }
 
-void ConnectionPanel::announceEnd(const ConnectionCounts &counts)
+void ConnectionPanel::announceTestResult(const ConnectionCounts &counts)
 {
     const QString result = counts.failed > 0    ? failedTestsText(counts.failed)
                            : counts.warned > 0  ? tr("Passed with warnings.")
@@ -153,7 +153,7 @@ void ConnectionPanel::announceEnd(const ConnectionCounts &counts)
 void ConnectionPanel::applyFix(const ConnectionRow &row)
 {
     if (!row.databases.isEmpty()) {
-        emit createRequested(row.databases);
+        emit createDatabasesRequested(row.databases);
     } else if (!row.setting.isEmpty()) {
         QApplication::clipboard()->setText(row.setting);
         showNote(tr("Copied: %1").arg(row.setting));

@@ -15,8 +15,10 @@ class SecondaryLabel;
 /// Configures which connection tests a ConnectionPanel runs and how it shows their results.
 struct ConnectionPanelSetup {
 
-    QStringList probes; ///< The names of the probes to run, such as "hbase".
-    /// Whether the rows and the progress count tested servers instead of individual checks.
+    /// The kinds of connection test (probes) to run, by name, such as "hbase".
+    QStringList probes;
+    /// If true, the results and the progress are shown per tested server. If false, they are shown
+    /// per check, which is one step in the test of a server.
     bool isGroupedByTarget = false;
     /// The sentence that ends the status line after a test, such as "Nothing was changed."
     QString noChangesNote;
@@ -50,13 +52,13 @@ signals:
     /// field, such as "deploymentSync/password".
     void passwordRequired(const QString &fieldKey);
     /// Emitted when the user clicks the button that creates the missing `databases`.
-    void createRequested(const QStringList &databases);
+    void createDatabasesRequested(const QStringList &databases);
 
 private:
     void startOrStop();
     void refresh();
     QString statusText(const ConnectionCounts &counts) const;
-    void announceEnd(const ConnectionCounts &counts);
+    void announceTestResult(const ConnectionCounts &counts);
     void applyFix(const ConnectionRow &row);
 
     ConnectionTests &m_tests;

@@ -14,8 +14,8 @@ namespace {
 
 enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn, DurationColumn };
 
-constexpr int kGridLinesPerResult =
-    2; ///< Each result takes one grid line for its text and one for its hint.
+/// Each test result takes two rows of the grid layout: one for its text and one for its hint.
+constexpr int kGridRowsPerResult = 2;
 
 QString accessibleResultText(const ConnectionRow &row)
 {
@@ -50,7 +50,7 @@ void ConnectionResults::setRows(const QList<ConnectionRow> &rows)
 void ConnectionResults::addRow()
 {
     const Grid grid(this);
-    const auto gridRow = static_cast<int>(m_widgets.size()) * kGridLinesPerResult;
+    const auto gridRow = static_cast<int>(m_widgets.size()) * kGridRowsPerResult;
     RowWidgets row{new QWidget,        new StateIcon,   new SecondaryLabel, new SecondaryLabel,
                    new SecondaryLabel, new QPushButton, new SecondaryLabel};
     const int gap = grid.lines(1.0 / 6);
@@ -71,7 +71,7 @@ void ConnectionResults::addRow()
     m_grid->addWidget(row.title, gridRow, TitleColumn, Qt::AlignTop);
     m_grid->addWidget(row.text, gridRow, TextColumn, Qt::AlignTop);
     m_grid->addWidget(row.hint, gridRow + 1, TextColumn, Qt::AlignTop);
-    m_grid->addWidget(row.fixButton, gridRow, FixColumn, kGridLinesPerResult, 1, Qt::AlignVCenter);
+    m_grid->addWidget(row.fixButton, gridRow, FixColumn, kGridRowsPerResult, 1, Qt::AlignVCenter);
     m_grid->addWidget(row.duration, gridRow, DurationColumn, Qt::AlignTop | Qt::AlignTrailing);
     const qsizetype index = m_widgets.size();
     connect(row.fixButton, &QPushButton::clicked, this,
@@ -86,7 +86,8 @@ void ConnectionResults::removeRow()
                                    row.hint,          row.fixButton, row.duration};
     for (QWidget *widget : widgets) {
         widget->hide();
-        widget->deleteLater(); // The fix button may still be handling its own click.
+        // Delete the widget later, because it may be the button whose click is still being handled.
+        widget->deleteLater();
         m_grid->removeWidget(widget);
     }
 }

@@ -13,7 +13,8 @@ namespace das {
 
 namespace {
 
-/// Sets the row's icon and status text. An outdated row shows "test outdated" instead.
+/// Sets the icon and status text of a result row. If the settings have changed since the test, the
+/// row shows "test outdated" instead.
 void setStatusIcon(ConnectionRow &row, const QString &icon, const QString &statusText)
 {
     row.icon = row.isOutdated ? u"todo"_s : icon;
@@ -35,7 +36,8 @@ void setStatus(ConnectionRow &row, ProbeStatus status)
     setStatusIcon(row, u"skipped"_s, Text::tr("skipped"));
 }
 
-/// Fills in the row of a check without a report: the check is running, waiting or stopped.
+/// Fills in the row of a connection check that has no result yet, because the check is running, is
+/// waiting or was stopped.
 void setPending(ConnectionRow &row, TestState state, bool isCurrentCheck)
 {
     if (state != TestState::Running) {
@@ -47,24 +49,25 @@ void setPending(ConnectionRow &row, TestState state, bool isCurrentCheck)
     row.statusText = row.text;
 }
 
-void setFix(ConnectionRow &row, const ProbeReport &report)
+void setFixButton(ConnectionRow &row, const ProbeReport &report)
 {
     if (row.isOutdated || report.status == ProbeStatus::Passed)
         return;
     if (report.probe == kDatabaseProbe && report.check == "databases"_L1) {
-        row.databases = stringListFact(report, u"missing"_s);
-        const QStringList notCreatable = stringListFact(report, u"notCreatable"_s);
-        row.databases.removeIf(
-            [&notCreatable](const QString &name) { return notCreatable.contains(name); });
+        row.databases = stringListFromReport(report, u"missing"_s);
+        const QStringList uncreatableDatabases = stringListFromReport(report, u"notCreatable"_s);
+        row.databases.removeIf([&uncreatableDatabases](const QString &name) {
+            return uncreatableDatabases.contains(name);
+        });
     }
-    const int connections =
+    const int advisedMaxConnections =
         report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
     if (!row.databases.isEmpty()) {
         row.fixLabel =
             Text::tr("Create %n databases...", nullptr, static_cast<int>(row.databases.size()));
-    } else if (connections > 0) {
+    } else if (advisedMaxConnections > 0) {
         row.fixLabel = Text::tr("Copy setting");
-        row.setting = u"max_connections = %1"_s.arg(connections);
+        row.setting = u"max_connections = %1"_s.arg(advisedMaxConnections);
     }
 }
 
@@ -77,7 +80,7 @@ ConnectionRow rowForReport(const ProbeReport &report, bool isOutdated)
     row.duration =
         report.status == ProbeStatus::Skipped ? QString() : durationText(report.duration);
     setStatus(row, report.status);
-    setFix(row, report);
+    setFixButton(row, report);
     return row;
 }
 
@@ -97,7 +100,7 @@ QString allCheckResults(const ConnectionTest &test)
     return lines.join(u'\n');
 }
 
-/// Prefixes `summary` with the name of the test's target, unless the summary contains that name.
+/// Prefixes `summary` with the name of the tested server, unless `summary` already contains it.
 QString prefixWithTarget(const ConnectionTest &test, const QString &summary)
 {
     if (summary.isEmpty() || summary.contains(test.task.target))
@@ -105,7 +108,7 @@ QString prefixWithTarget(const ConnectionTest &test, const QString &summary)
     return test.task.target + u": "_s + summary;
 }
 
-/// Returns the single row for a target that has no warnings or failures so far.
+/// Returns one row that summarizes all checks of a server that has no warnings or failures so far.
 ConnectionRow overviewRowForTarget(const ConnectionTest &test)
 {
     ConnectionRow row{.title = probeTitle(test.task.probe),
@@ -144,14 +147,15 @@ QList<ConnectionRow> rowsForTarget(const ConnectionTest &test)
     return rows.isEmpty() ? QList<ConnectionRow>{overviewRowForTarget(test)} : rows;
 }
 
-/// Returns a row with `text` that replaces several rows with the same status as `example`.
-ConnectionRow summaryRow(const ConnectionRow &example, const QString &text)
+/// Returns a summary row, such as "188 passed", that has the text `text` and the status of
+/// `sampleRow`.
+ConnectionRow summaryRow(const ConnectionRow &sampleRow, const QString &text)
 {
-    return {.icon = example.icon,
-            .statusText = example.statusText,
-            .title = example.title,
+    return {.icon = sampleRow.icon,
+            .statusText = sampleRow.statusText,
+            .title = sampleRow.title,
             .text = text,
-            .isOutdated = example.isOutdated};
+            .isOutdated = sampleRow.isOutdated};
 }
 
 bool isWithoutProblem(const ConnectionRow &row)
@@ -243,9 +247,9 @@ QString probeTitle(const QString &probe)
     return found == allProbes.end() ? probe : found->title;
 }
 
-QStringList stringListFact(const ProbeReport &report, const QString &fact)
+QStringList stringListFromReport(const ProbeReport &report, const QString &factKey)
 {
-    return report.facts.value(fact).toVariant().toStringList();
+    return report.facts.value(factKey).toVariant().toStringList();
 }
 
 } // namespace das

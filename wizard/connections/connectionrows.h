@@ -9,22 +9,27 @@ struct ConnectionRow {
     QString icon = {};       ///< The name of an icon in resources/icons.
     QString statusText = {}; ///< The meaning of the icon in words, such as "passed".
     QString title = {};
-    QString text = {};          ///< The result of the test.
-    QString hint = {};          ///< Advice for the user; may be empty.
-    QString duration = {};      ///< The formatted duration of the test; empty if unknown.
-    QString toolTip = {};       ///< The results of all checks, if the row summarizes a target.
+    QString text = {};     ///< The result of the test.
+    QString hint = {};     ///< Advice for the user; may be empty.
+    QString duration = {}; ///< The formatted duration of the test; empty if unknown.
+    /// The tool tip of a row that summarizes a tested server. It lists the results of all checks.
+    QString toolTip = {};
     QString fixLabel = {};      ///< The text of the fix button; empty if the row has no button.
     QStringList databases = {}; ///< The databases that the fix button creates.
-    QString setting = {};       ///< The server setting that the fix button copies to the clipboard.
-    bool isOutdated = false;    ///< Whether the tested settings have changed since the test.
+    /// The database server setting that the row's "Copy setting" button copies to the clipboard,
+    /// such as "max_connections = 300".
+    QString setting = {};
+    bool isOutdated = false; ///< Whether the tested settings have changed since the test.
 
     bool operator==(const ConnectionRow &) const = default;
 };
 
-/// Returns one row for each check of each target. Untested targets have no rows.
+/// Returns one result row for each check (test step) of each server. Servers that have not been
+/// tested get no rows.
 QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests);
 
-/// Returns one row for each tested target, or one row for each of its warnings and failures.
+/// Returns the result rows grouped by tested server. A server without problems gets one row; any
+/// other server gets one row for each warning and failure.
 ///
 /// If there would be more than `maxRows` rows, the problems come first, and summary rows such as
 /// "188 passed" replace the remaining rows.
@@ -33,10 +38,12 @@ QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype
 /// Formats a duration for display, such as "38 ms" or "3.0 s".
 QString durationText(std::chrono::milliseconds time);
 
-/// Returns the string list that `report` stores under the key `fact`, or an empty list.
-QStringList stringListFact(const ProbeReport &report, const QString &fact);
+/// Returns the string list that the test report recorded under `factKey`, such as the database
+/// names under "missing". Returns an empty list if there is no such entry.
+QStringList stringListFromReport(const ProbeReport &report, const QString &factKey);
 
-/// Returns the display name of a probe, such as "ZooKeeper". Returns `probe` if it is unknown.
+/// Returns the display name of a kind of connection test: "HBase" for "hbase". Returns `probe`
+/// itself if the name is unknown.
 QString probeTitle(const QString &probe);
 
 } // namespace das

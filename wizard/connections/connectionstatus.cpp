@@ -44,9 +44,9 @@ StepStatus withFailedTests(const StepStatus &pageStatus, const ConnectionCounts 
 
 StepStatus withPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
 {
-    const StepStatus untested{Text::tr("%n connections not tested", nullptr, counts.notPassed),
-                              StepState::NotVisited};
-    return withFailedTests(counts.notPassed > 0 ? untested : pageStatus, counts);
+    const StepStatus untestedStatus{
+        Text::tr("%n connections not tested", nullptr, counts.notPassed), StepState::NotVisited};
+    return withFailedTests(counts.notPassed > 0 ? untestedStatus : pageStatus, counts);
 }
 
 QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype total,

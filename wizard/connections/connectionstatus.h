@@ -5,18 +5,19 @@
 
 namespace das {
 
-/// Returns the services that need the passwords `names` (see plan/secrets.h), as a text such as
-/// "PostgreSQL, Subversion".
+/// Returns the titles of the services that the passwords in `names` belong to, such as "PostgreSQL,
+/// Subversion". The password names are defined in plan/secrets.h.
 QString passwordTitles(const ClusterPlan &plan, const QStringList &names);
 
 /// Returns a text such as "1 connection failed".
 QString failedTestsText(int count);
 
-/// Returns `pageStatus`, changed to a warning if a connection test failed. Untested connections
-/// have no effect. Only the states Complete and NotVisited are changed.
+/// Returns the status that the step list shows for a page: `pageStatus`, changed to a warning if a
+/// connection test failed. Only a page in the state Complete or NotVisited is affected.
 StepStatus withFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts);
 
-/// Works like withFailedTests(), but starts from the state NotVisited until all tests have passed.
+/// Returns a page's status for the step list, like withFailedTests(). In addition, a page with
+/// untested connections shows a text such as "2 connections not tested" and counts as not visited.
 StepStatus withPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts);
 
 /// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."

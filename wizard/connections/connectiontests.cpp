@@ -12,10 +12,12 @@ namespace das {
 
 namespace {
 
-/// The minimum time between changed() signals for reports, which arrive in bursts.
+/// The minimum time between two changed() signals, so that a burst of test results does not refresh
+/// the window for each result.
 constexpr auto kChangedSignalInterval = 100ms;
-/// The typing pause after which the tasks are rebuilt. Rebuilding is slow for a thousand nodes.
-constexpr auto kTaskDelay = 300ms;
+/// The list of servers to test is rebuilt only after the user has stopped typing for this long,
+/// because rebuilding is slow for a thousand nodes.
+constexpr auto kTaskRebuildDelay = 300ms;
 
 void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isStale)
 {
@@ -25,14 +27,15 @@ void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isSt
         ++counts.running;
     if (test.state == TestState::Stopped)
         ++counts.stopped;
-    const ProbeStatus worst = worstStatus(test.reports);
-    const bool hasFailed = worst == ProbeStatus::Failed && !isStale;
-    // A host name lookup is not a connection, so the lookup counts only if it failed.
+    const ProbeStatus worstReportStatus = worstStatus(test.reports);
+    const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
+    // The "hosts" test only resolves host names and opens no connection. It therefore counts as not
+    // passed only if it failed, and not if it has yet to run.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassed;
-    if (worst == ProbeStatus::Failed)
+    if (worstReportStatus == ProbeStatus::Failed)
         ++counts.failed;
-    else if (!isStale && worst == ProbeStatus::Warned && test.hasPassed())
+    else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
         ++counts.warned;
 }
 
@@ -42,8 +45,8 @@ bool ConnectionTest::hasPassed() const
 {
     if (state != TestState::Done || isStale)
         return false;
-    const ProbeStatus worst = worstStatus(reports);
-    return worst == ProbeStatus::Passed || worst == ProbeStatus::Warned;
+    const ProbeStatus worstReportStatus = worstStatus(reports);
+    return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
 }
 
 bool ConnectionTests::Run::isRunning() const
@@ -56,7 +59,8 @@ void ConnectionTests::Run::cancel()
 {
     for (const auto &watcher : watchers)
         watcher->future().cancel();
-    watchers.clear(); // Deleting the watchers discards results that arrive later.
+    // Delete the future watchers, so that results that arrive after the cancellation are ignored.
+    watchers.clear();
 }
 
 ConnectionTests &ConnectionTests::of(PlanSession &session)
@@ -73,14 +77,14 @@ ConnectionTests::ConnectionTests(PlanSession &session)
     m_changedSignalTimer.setSingleShot(true);
     m_changedSignalTimer.setInterval(kChangedSignalInterval);
     connect(&m_changedSignalTimer, &QTimer::timeout, this, &ConnectionTests::changed);
-    m_taskDelay.setSingleShot(true);
-    m_taskDelay.setInterval(kTaskDelay);
+    m_taskRebuildTimer.setSingleShot(true);
+    m_taskRebuildTimer.setInterval(kTaskRebuildDelay);
     const auto refreshTasks = [this] {
         invalidateTasks();
         emit changed();
     };
-    connect(&m_taskDelay, &QTimer::timeout, this, refreshTasks);
-    connect(&session, &PlanSession::planChanged, &m_taskDelay, qOverload<>(&QTimer::start));
+    connect(&m_taskRebuildTimer, &QTimer::timeout, this, refreshTasks);
+    connect(&session, &PlanSession::planChanged, &m_taskRebuildTimer, qOverload<>(&QTimer::start));
     connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::discardAllRuns);
     connect(&session, &PlanSession::secretsChanged, this, refreshTasks);
 }
@@ -110,8 +114,8 @@ ConnectionCounts ConnectionTests::counts(const QStringList &probes) const
     ConnectionCounts counts;
     for (const QString &probe : selectedProbes(probes)) {
         const bool isStale = isOutdated(probe);
-        const QList<ConnectionTest> latest = latestTests(probe);
-        for (const ConnectionTest &test : latest)
+        const QList<ConnectionTest> latestResults = latestTests(probe);
+        for (const ConnectionTest &test : latestResults)
             addToCounts(counts, test, isStale);
         const auto run = m_runs.find(probe);
         if (run == m_runs.end() || !run->second.endedAt.isValid())
@@ -151,7 +155,8 @@ QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
 
 void ConnectionTests::start(const QStringList &probes)
 {
-    invalidateTasks(); // Tasks can keep state from an earlier test, so each test gets new tasks.
+    // Recreate the test tasks, because a task may still hold state from its previous run.
+    invalidateTasks();
     for (const QString &probe : selectedProbes(probes)) {
         const auto run = m_runs.find(probe);
         const bool isAlreadyRunning = run != m_runs.end() && run->second.isRunning() &&
@@ -178,7 +183,7 @@ void ConnectionTests::stop(const QStringList &probes)
 
 void ConnectionTests::invalidateTasks()
 {
-    m_taskDelay.stop();
+    m_taskRebuildTimer.stop();
     m_tasksAreCurrent = false;
 }
 
@@ -216,14 +221,16 @@ QList<ConnectionTest> ConnectionTests::latestTests(const QString &probe) const
     return run == m_runs.end() ? untestedTargets().value(probe) : run->second.tests;
 }
 
-/// Returns whether the settings that `probe` uses have changed since its latest test.
+/// Returns whether the plan settings that the connection test `probe` uses have changed since that
+/// test last ran.
 bool ConnectionTests::isOutdated(const QString &probe) const
 {
     const auto run = m_runs.find(probe);
     return run != m_runs.end() && run->second.scope != probeScope(probe, input());
 }
 
-/// Returns the names in `probes` that have targets in the plan. An empty list selects all probes.
+/// Returns those connection tests in `probes` for which the plan has a server or host name to test.
+/// An empty list stands for all connection tests.
 QStringList ConnectionTests::selectedProbes(const QStringList &probes) const
 {
     untestedTargets();
@@ -239,7 +246,7 @@ void ConnectionTests::startProbe(const QString &probe)
     run.cancel();
     run = {};
     run.scope = probeScope(probe, input());
-    run.clock.start();
+    run.elapsedTimer.start();
     run.tests = untestedTargets().value(probe);
     for (ConnectionTest &test : run.tests)
         test.state = TestState::Running;
@@ -281,7 +288,7 @@ void ConnectionTests::endTest(const QString &probe, qsizetype index, TestState s
     run.tests[index].state = state;
     if (run.isRunning())
         return;
-    run.duration = std::chrono::milliseconds(run.clock.elapsed());
+    run.duration = std::chrono::milliseconds(run.elapsedTimer.elapsed());
     run.endedAt = QDateTime::currentDateTime();
 }
 

@@ -30,25 +30,29 @@ struct ConnectionTest {
     ProbeTask task;
     TestState state = TestState::Untested;
     bool isStale = false; ///< Whether the tested settings have changed since the test.
-    /// The reports in the order of the checks. The list is incomplete while the test is running.
+    /// The result of each check (test step), in order. The list is incomplete while the test is
+    /// running.
     QList<ProbeReport> reports;
 
     /// Returns whether the test has finished, is up to date and passed, possibly with warnings.
     bool hasPassed() const;
 };
 
-/// Counts the targets of a set of probes by the state of their connection tests.
+/// Counts how many of the servers and host names to test are in each test state.
 struct ConnectionCounts {
     int targets = 0;
-    /// The number of targets that are untested, running, failed, stopped or stale. A host name
-    /// lookup counts only if it failed.
+    /// The number of servers whose test has not run, is running, failed, was stopped or is out of
+    /// date. A host name lookup counts only if it failed.
     int notPassed = 0;
-    int failed = 0; ///< The number of targets whose latest test failed, even if that test is stale.
-    int warned = 0; ///< The number of targets that passed with warnings.
+    /// The number of servers whose latest test failed, even if the settings have changed since.
+    int failed = 0;
+    /// The number of servers whose test passed with warnings.
+    int warned = 0;
     int running = 0;
     int stopped = 0;
-    bool isStale = false; ///< Whether the settings of any target have changed since its test.
-    QDateTime testedAt;   ///< The time when the latest test ended; invalid if no test has ended.
+    /// Whether the settings of any server have changed since that server was tested.
+    bool isStale = false;
+    QDateTime testedAt; ///< The time when the latest test ended; invalid if no test has ended.
     std::chrono::milliseconds duration{}; ///< The duration of the longest test.
 };
 
@@ -64,41 +68,41 @@ public:
 
     /// Returns the instance for `session`, creating it on first use. The session owns the instance.
     static ConnectionTests &of(PlanSession &session);
-    /// Replaces the probe catalog as the source of the tasks and discards all results. Tests use
-    /// this function to supply scripted tasks.
+    /// Replaces the function that lists the connection tests to run, and discards all results. Unit
+    /// tests use it to supply fake connection tests.
     void setTaskSource(const TaskSource &source);
 
-    /// Returns the targets of the plan with their latest results.
+    /// Returns each server or host name that the plan needs tested, with its latest results.
     ///
     /// While the user is typing, the list may lag behind the plan. If the latest test of a probe is
     /// stale, the list still contains the targets of that test.
     QList<ConnectionTest> tests(const QStringList &probes = {}) const;
     ConnectionCounts counts(const QStringList &probes = {}) const;
-    /// Returns all reports that are not stale. An unfinished test contributes only its warnings and
-    /// failures, because its passed checks do not yet prove that the connection works.
+    /// Returns the test results that are still valid for the current settings. An unfinished test
+    /// contributes only its warnings and failures, because it may still fail.
     QList<ProbeReport> reports(const QStringList &probes = {}) const;
-    /// Returns the names of the missing passwords (see plan/secrets.h) that would make start() skip
-    /// a probe.
+    /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
+    /// start() skips the connection tests that need them.
     QStringList missingPasswords(const QStringList &probes = {}) const;
 
-    /// Tests all targets, except for probes that are already running with the current settings and
-    /// probes whose password is missing.
+    /// Starts the connection tests named in `probes`. Skips a test that is already running with the
+    /// current settings, or whose password is missing.
     void start(const QStringList &probes = {});
     /// Stops the tests immediately and keeps the results received so far.
     void stop(const QStringList &probes = {});
 
 signals:
-    /// Emitted when a test starts, ends or reports a result, or when the targets may have changed.
-    /// Results that arrive in quick succession are combined into one signal.
+    /// Emitted when a test starts, ends or reports a result, or when the list of servers to test
+    /// may have changed. Results that arrive in quick succession cause only one signal.
     void changed();
 
 private:
-    /// The latest test run of one probe, covering all of the probe's targets.
+    /// The latest run of one kind of connection test, such as "hbase", against all of its servers.
     struct Run {
         ProbeScope scope;
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
-        QElapsedTimer clock;
+        QElapsedTimer elapsedTimer;
         QDateTime endedAt;
         std::chrono::milliseconds duration{};
 
@@ -121,13 +125,14 @@ private:
 
     PlanSession &m_session;
     TaskSource m_taskSource;
-    /// The cached targets of the plan, keyed by probe name. The cache is rebuilt when typing
-    /// pauses.
+    /// Caches the servers to test, without results, keyed by the kind of test, such as "hbase". The
+    /// cache is rebuilt when the user pauses typing.
     mutable QMap<QString, QList<ConnectionTest>> m_untestedTargets;
-    mutable QStringList m_probeOrder; ///< The probe names in the order of their tasks.
+    /// The keys of m_untestedTargets, such as "hbase", in the order in which the tests are listed.
+    mutable QStringList m_probeOrder;
     mutable bool m_tasksAreCurrent = false;
     QTimer m_changedSignalTimer;
-    QTimer m_taskDelay;
+    QTimer m_taskRebuildTimer;
     ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
     std::map<QString, Run> m_runs;
 };

@@ -35,7 +35,7 @@ public:
 
 signals:
     /// Emitted with the names of the created databases, or with the error that stopped the work.
-    void finished(const das::Result<QStringList> &created);
+    void finished(const das::Result<QStringList> &createdDatabases);
 
 private:
     PlanSession &m_session;

@@ -13,27 +13,27 @@ namespace {
 const QString kDatabaseNamePlaceholder = u"{database}"_s;
 
 /// Returns the default user name for a database, such as "das_event_store" for "eventStore". The
-/// name is in upper case if databases of this type are users (schemas).
-QString defaultDatabaseUser(const SharedDatabase &shared, const DatabaseType &type)
+/// name is in upper case for server types such as Oracle, where each database is a user (schema).
+QString defaultDatabaseUser(const SharedDatabase &sharedDatabase, const DatabaseType &type)
 {
     QString name = u"das_"_s;
-    for (const QChar c : QString(shared.key))
+    for (const QChar c : QString(sharedDatabase.key))
         name += c.isUpper() ? u'_' + QString(c.toLower()) : QString(c);
     return type.usesUserAsDatabase ? name.toUpper() : name;
 }
 
-QString defaultNameForType(const SharedDatabase &shared, const DatabaseType &type)
+QString defaultNameForType(const SharedDatabase &sharedDatabase, const DatabaseType &type)
 {
-    return type.usesUserAsDatabase ? defaultDatabaseUser(shared, type)
-                                   : QString(shared.defaultName);
+    return type.usesUserAsDatabase ? defaultDatabaseUser(sharedDatabase, type)
+                                   : QString(sharedDatabase.defaultName);
 }
 
 /// Adapts the name and user of a database that has moved to another type of database server.
-void adaptToDatabaseType(Database &database, const SharedDatabase &shared,
+void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabase,
                          const DatabaseType &oldType, const DatabaseType &newType)
 {
-    if (database.name == defaultNameForType(shared, oldType))
-        database.name = defaultNameForType(shared, newType);
+    if (database.name == defaultNameForType(sharedDatabase, oldType))
+        database.name = defaultNameForType(sharedDatabase, newType);
     if (newType.usesUserAsDatabase)
         database.user.clear();
 }
@@ -58,9 +58,9 @@ QString connectionTitle(const DatabaseConnection &connection)
     QStringList hosts;
     for (const DatabaseHost &host : hostsOf(connection))
         hosts.append(shortHostName(host.name));
-    const QString last = hosts.takeLast();
+    const QString lastHost = hosts.takeLast();
     const QString hostList =
-        hosts.isEmpty() ? last : Text::tr("%1 and %2").arg(hosts.join(u", "_s), last);
+        hosts.isEmpty() ? lastHost : Text::tr("%1 and %2").arg(hosts.join(u", "_s), lastHost);
     return Text::tr("%1 on %2").arg(connection.type->title, hostList);
 }
 
@@ -82,34 +82,34 @@ QString addConnection(ClusterPlan &plan)
         return std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
                plan.connections.end();
     };
-    DatabaseConnection added;
-    added.user = plan.connection().user;
-    changeType(added, defaultDatabaseType());
+    DatabaseConnection newConnection;
+    newConnection.user = plan.connection().user;
+    changeType(newConnection, defaultDatabaseType());
     qsizetype number = plan.connections.size();
     do {
-        added.name = u"server"_s + QString::number(++number);
-    } while (isTaken(added.name));
-    plan.connections.append(added);
-    return added.name;
+        newConnection.name = u"server"_s + QString::number(++number);
+    } while (isTaken(newConnection.name));
+    plan.connections.append(newConnection);
+    return newConnection.name;
 }
 
 void removeConnection(ClusterPlan &plan, const QString &name)
 {
     if (plan.connections.size() < 2)
         return;
-    const DatabaseConnection removed = connectionNamed(plan, name);
+    const DatabaseConnection removedConnection = connectionNamed(plan, name);
     const auto first = std::ranges::find_if(plan.connections, [&](const DatabaseConnection &other) {
-        return other.name != removed.name;
+        return other.name != removedConnection.name;
     });
-    const QString target = first->name;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (plan.connectionOf(plan.databases.*shared.member).name == removed.name)
-            moveDatabase(plan, shared, target);
+    const QString targetConnectionName = first->name;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        if (plan.connectionOf(plan.databases.*sharedDatabase.member).name == removedConnection.name)
+            moveDatabase(plan, sharedDatabase, targetConnectionName);
     }
-    if (plan.connectionOf(plan.databases.local).name == removed.name)
-        plan.databases.local.connection = target;
-    plan.connections.removeIf([&removed](const DatabaseConnection &connection) {
-        return connection.name == removed.name;
+    if (plan.connectionOf(plan.databases.local).name == removedConnection.name)
+        plan.databases.local.connection = targetConnectionName;
+    plan.connections.removeIf([&removedConnection](const DatabaseConnection &connection) {
+        return connection.name == removedConnection.name;
     });
 }
 
@@ -118,10 +118,10 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
     DatabaseConnection &connection = connectionNamed(plan, name);
     const DatabaseType &oldType = *connection.type;
     changeType(connection, type);
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        Database &database = plan.databases.*shared.member;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        Database &database = plan.databases.*sharedDatabase.member;
         if (&plan.connectionOf(database) == &connection)
-            adaptToDatabaseType(database, shared, oldType, type);
+            adaptToDatabaseType(database, sharedDatabase, oldType, type);
     }
 }
 
@@ -133,7 +133,8 @@ void setUrl(DatabaseConnection &connection, const QString &url)
     connection.url = url;
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
     if (!parts) {
-        // A URL such as jdbc:KIND:loadbalance://db1,db2/ still contains hosts that can be tested.
+        // The URL could not be parsed. Try again without a subprotocol such as "loadbalance:" in
+        // jdbc:mysql:loadbalance://db1,db2/, to find a host for the connection test.
         static const QRegularExpression subprotocolPattern(u"\\A(jdbc:[a-z]+:)[a-z:+]+(?=//)"_s);
         const std::optional<DatabaseUrl> plainUrl =
             readJdbcUrl(QString(url).replace(subprotocolPattern, u"\\1"_s));
@@ -161,32 +162,33 @@ void clearRedundantUrl(DatabaseConnection &connection)
 
 bool hasSeparateUsers(const ClusterPlan &plan)
 {
-    return std::ranges::any_of(sharedDatabases(), [&plan](const SharedDatabase &shared) {
-        return !(plan.databases.*shared.member).user.isEmpty();
+    return std::ranges::any_of(sharedDatabases(), [&plan](const SharedDatabase &sharedDatabase) {
+        return !(plan.databases.*sharedDatabase.member).user.isEmpty();
     });
 }
 
 void setSeparateUsers(ClusterPlan &plan, bool on)
 {
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        Database &database = plan.databases.*shared.member;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        Database &database = plan.databases.*sharedDatabase.member;
         const DatabaseType &type = *plan.connectionOf(database).type;
         if (!on)
             database.user.clear();
-        else if (shared.isNeededBy(plan) && !type.usesUserAsDatabase)
-            database.user = defaultDatabaseUser(shared, type);
+        else if (sharedDatabase.isNeededBy(plan) && !type.usesUserAsDatabase)
+            database.user = defaultDatabaseUser(sharedDatabase, type);
     }
 }
 
-void moveDatabase(ClusterPlan &plan, const SharedDatabase &shared, const QString &connection)
+void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
+                  const QString &connection)
 {
-    Database &database = plan.databases.*shared.member;
+    Database &database = plan.databases.*sharedDatabase.member;
     const DatabaseType &oldType = *plan.connectionOf(database).type;
     database.connection = connection;
     database.isEmbedded = false;
     if (database.name.isEmpty() && database.url.isEmpty())
-        database.name = defaultNameForType(shared, oldType);
-    adaptToDatabaseType(database, shared, oldType, *plan.connectionOf(database).type);
+        database.name = defaultNameForType(sharedDatabase, oldType);
+    adaptToDatabaseType(database, sharedDatabase, oldType, *plan.connectionOf(database).type);
 }
 
 void embedLocalRegistries(ClusterPlan &plan)

@@ -25,21 +25,25 @@ void removeConnection(ClusterPlan &plan, const QString &name);
 /// old type get the default names of the new type.
 void changeConnectionType(ClusterPlan &plan, const QString &name, const DatabaseType &type);
 
-/// Sets the connection's type, host, port and parameters from a JDBC URL, in which {database} is a
-/// placeholder for the database name. Keeps the URL itself only if those fields cannot reproduce
-/// it.
+/// Fills in the connection's type, host, port and parameters from a JDBC URL, in which {database}
+/// is a placeholder for the database name. The URL is also stored as a custom URL if it cannot be
+/// rebuilt from those values.
 void setUrl(DatabaseConnection &connection, const QString &url);
 /// Clears the connection's custom URL if its host, port and parameters produce an equivalent URL. A
 /// password in the URL is ignored in the comparison, and is dropped with the URL.
 void clearRedundantUrl(DatabaseConnection &connection);
 
-/// Returns whether any shared database has a separate user. Oracle schemas do not count.
+/// Returns whether any cluster-wide database has its own database user instead of the user of its
+/// connection. Oracle schemas do not count.
 bool hasSeparateUsers(const ClusterPlan &plan);
-/// Gives each shared database a separate user if `on` is true; otherwise removes those users.
+/// Gives each cluster-wide database its own database user if `on` is true. Otherwise, removes these
+/// users, so that the databases use the user of their connection.
 void setSeparateUsers(ClusterPlan &plan, bool on);
 
-/// Moves a shared database to the connection with the name `connection`.
-void moveDatabase(ClusterPlan &plan, const SharedDatabase &shared, const QString &connection);
+/// Assigns a cluster-wide database, such as the shared registry, to the server connection called
+/// `connection`.
+void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
+                  const QString &connection);
 /// Stores the local registry of each node in an embedded H2 file in its installation folder.
 void embedLocalRegistries(ClusterPlan &plan);
 /// Moves the local registries to the connection with the name `connection`. Nodes without a

@@ -32,7 +32,8 @@ StateText noSetupNeededState()
 
 bool isEditable(const DatabaseRow &row, int column)
 {
-    // For local registries and embedded databases, only the location can be edited.
+    // The rows for the nodes' local registries and for embedded H2 databases let the user choose
+    // only where the database is stored: on a database server or in an embedded file.
     const bool isLocationOnly = row.purpose == kLocalRegistryKey || row.hasLocationChoice;
     switch (column) {
     case DatabaseModel::NameColumn:
@@ -156,23 +157,24 @@ void DatabaseModel::reload()
 {
     const ClusterPlan &plan = m_session.plan();
     QList<DatabaseRow> rows;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const bool isEmbedded = (plan.databases.*shared.member).isEmbedded;
-        if (shared.isNeededBy(plan) || (isEmbedded && shared.presence == Presence::Required))
-            rows.append(sharedRow(shared));
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const bool isEmbedded = (plan.databases.*sharedDatabase.member).isEmbedded;
+        if (sharedDatabase.isNeededBy(plan) ||
+            (isEmbedded && sharedDatabase.presence == Presence::Required))
+            rows.append(rowForSharedDatabase(sharedDatabase));
     }
-    rows.append(localRow());
+    rows.append(rowForLocalRegistries());
     setRows(rows);
 }
 
-DatabaseRow DatabaseModel::sharedRow(const SharedDatabase &shared) const
+DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedDatabase) const
 {
     const ClusterPlan &plan = m_session.plan();
-    const Database &database = plan.databases.*shared.member;
+    const Database &database = plan.databases.*sharedDatabase.member;
     const DatabaseConnection &connection = plan.connectionOf(database);
     const QString name = databaseNameOf(plan, database);
-    DatabaseRow row{.purpose = shared.key,
-                    .purposeTitle = Text::tr(shared.title),
+    DatabaseRow row{.purpose = sharedDatabase.key,
+                    .purposeTitle = Text::tr(sharedDatabase.title),
                     .connection = connectionTitle(connection),
                     .isSchema = connection.type->usesUserAsDatabase};
     if (database.isEmbedded) {
@@ -185,19 +187,20 @@ DatabaseRow DatabaseModel::sharedRow(const SharedDatabase &shared) const
     }
     row.name = row.isSchema ? QString() : name;
     row.user = row.isSchema ? name : userOf(plan, database);
-    row.password = m_session.secrets().contains(databasePasswordName(shared.key))
+    row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    // The connection tests use this form of the plan.
+    // Look up the test results in the same copy of the plan that the connection tests use, in which
+    // a server that appears only in a JDBC URL also has a connection.
     const ClusterPlan testedPlan = withConnectionsForUrls(plan);
-    const Database &tested = testedPlan.databases.*shared.member;
-    row.state =
-        databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
-                      testedPlan.connectionOf(tested), {databaseNameOf(testedPlan, tested)});
+    const Database &testedDatabase = testedPlan.databases.*sharedDatabase.member;
+    row.state = databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
+                              testedPlan.connectionOf(testedDatabase),
+                              {databaseNameOf(testedPlan, testedDatabase)});
     return row;
 }
 
-DatabaseRow DatabaseModel::localRow() const
+DatabaseRow DatabaseModel::rowForLocalRegistries() const
 {
     const ClusterPlan &plan = m_session.plan();
     const Database &local = plan.databases.local;
@@ -228,10 +231,10 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
     QStringList locations;
     for (const DatabaseConnection &connection : m_session.plan().connections)
         locations.append(connectionTitle(connection));
-    const SharedDatabase *shared = sharedDatabaseForKey(row.purpose);
+    const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
     // A database that all nodes share cannot be an embedded file on each node. The metrics database
     // is the exception (facts: databases, purposes).
-    if (shared == nullptr || shared->tables == TableSource::MetricsScript)
+    if (sharedDatabase == nullptr || sharedDatabase->tables == TableSource::MetricsScript)
         locations.append(embeddedDatabaseText());
     return locations;
 }
@@ -239,13 +242,13 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
 void DatabaseModel::moveToLocation(const DatabaseRow &row, int locationIndex)
 {
     m_session.update(tr("move of a database"), [&row, locationIndex](ClusterPlan &plan) {
-        const SharedDatabase *shared = sharedDatabaseForKey(row.purpose);
+        const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
         const bool isEmbedded = locationIndex >= plan.connections.size();
         const QString connection = isEmbedded ? QString() : plan.connections[locationIndex].name;
-        if (shared != nullptr && isEmbedded)
-            (plan.databases.*shared->member).isEmbedded = true;
-        else if (shared != nullptr)
-            moveDatabase(plan, *shared, connection);
+        if (sharedDatabase != nullptr && isEmbedded)
+            (plan.databases.*sharedDatabase->member).isEmbedded = true;
+        else if (sharedDatabase != nullptr)
+            moveDatabase(plan, *sharedDatabase, connection);
         else if (isEmbedded)
             embedLocalRegistries(plan);
         else
@@ -253,14 +256,16 @@ void DatabaseModel::moveToLocation(const DatabaseRow &row, int locationIndex)
     });
 }
 
-void DatabaseModel::rename(const SharedDatabase &shared, const QString &name)
+void DatabaseModel::rename(const SharedDatabase &sharedDatabase, const QString &name)
 {
-    m_session.update(tr("change of a database name"), [&shared, &name](ClusterPlan &plan) {
-        Database &database = plan.databases.*shared.member;
+    m_session.update(tr("change of a database name"), [&sharedDatabase, &name](ClusterPlan &plan) {
+        Database &database = plan.databases.*sharedDatabase.member;
         database.isEmbedded = false;
         database.name = name;
         if (plan.connectionOf(database).type->usesUserAsDatabase)
-            database.user.clear(); // The database name is also the user name.
+            // Clear the separate user name, because on servers such as Oracle the database name is
+            // the user name.
+            database.user.clear();
     });
 }
 

@@ -8,7 +8,8 @@ namespace das {
 class PlanSession;
 struct SharedDatabase;
 
-/// One row of the table on the Databases page: a shared database, or the nodes' local registries.
+/// One row of the table on the Databases page. It describes either one database that all nodes
+/// share, or the local registry databases of all nodes together.
 struct DatabaseRow {
     /// The database's key in the plan file, such as "users"; "local" for the local registries.
     QString purpose;
@@ -18,7 +19,8 @@ struct DatabaseRow {
     QString user = {};
     QString password = {}; ///< A placeholder that shows whether a password is set.
     bool isSchema = false; ///< Whether the database is a user (schema), as in Oracle.
-    /// Whether the name cell shows the location of the database and offers a list of locations.
+    /// Whether the name cell is a combo box for choosing where the database is stored (on a server
+    /// or in an embedded file) instead of a text field for its name.
     bool hasLocationChoice = false;
     StateText state = {};
 
@@ -45,21 +47,23 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
-    /// Rebuilds the rows from the plan and the test results. The model also reloads automatically,
-    /// but other receivers of a change signal may run first.
+    /// Rebuilds the rows from the plan and the test results. The model does this by itself after
+    /// each change; call it from a slot that may run before the model has received that change.
     void reload();
-    /// Returns the cell that shows the plan key `fieldKey`, or an invalid index if no cell does.
+    /// Returns the cell that shows the plan setting at the path `fieldKey`, or an invalid index if
+    /// no cell shows it.
     QModelIndex cellForKey(const QString &fieldKey) const;
     /// Returns whether `column` contains useful information for the current plan.
     bool isColumnNeeded(Column column) const;
 
 private:
-    DatabaseRow sharedRow(const SharedDatabase &shared) const;
-    DatabaseRow localRow() const;
-    /// Returns the titles of the locations that the database in `row` can be moved to.
+    DatabaseRow rowForSharedDatabase(const SharedDatabase &sharedDatabase) const;
+    DatabaseRow rowForLocalRegistries() const;
+    /// Returns the places where the database in `row` can be stored: the title of each server
+    /// connection, followed by the embedded database if that is allowed.
     QStringList locationChoices(const DatabaseRow &row) const;
     void moveToLocation(const DatabaseRow &row, int locationIndex);
-    void rename(const SharedDatabase &shared, const QString &name);
+    void rename(const SharedDatabase &sharedDatabase, const QString &name);
     void setPassword(const DatabaseRow &row, const QString &password);
 
     PlanSession &m_session;

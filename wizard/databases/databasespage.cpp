@@ -33,16 +33,17 @@ namespace das {
 
 namespace {
 
-constexpr qreal kSqlWidth = 96;  // The width of the SQL popover in characters.
-constexpr qreal kSqlHeight = 20; // The minimum height of the SQL view in grid lines.
+constexpr qreal kSqlPopoverWidthChars = 96; // The width of the SQL popover in characters.
+/// The minimum height of the SQL view, in text lines.
+constexpr qreal kSqlViewHeightLines = 20;
 
-/// Returns whether `connection` has no host, no URL and no shared database. No validation rule
-/// reports such a connection.
+/// Returns whether `connection` is still empty: it has no host or URL, and no cluster-wide database
+/// uses it. Plan validation ignores such a connection, so the page reports the missing host itself.
 bool isBlankConnection(const DatabaseConnection &connection, const ClusterPlan &plan)
 {
     return connection.host.isEmpty() && connection.url.isEmpty() &&
-           std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &shared) {
-               return &plan.connectionOf(plan.databases.*shared.member) == &connection;
+           std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
+               return &plan.connectionOf(plan.databases.*sharedDatabase.member) == &connection;
            });
 }
 
@@ -54,8 +55,8 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
     if (countIssues(issues).errors > 0)
         return u"error"_s;
     const auto isCurrentResult =
-        [where = connectionKey(connection, "host"_L1)](const ConnectionTest &test) {
-            return test.task.where == where && test.state == TestState::Done && !test.isStale;
+        [planKey = connectionKey(connection, "host"_L1)](const ConnectionTest &test) {
+            return test.task.where == planKey && test.state == TestState::Done && !test.isStale;
         };
     const auto test = std::ranges::find_if(tests, isCurrentResult);
     if (test == tests.end())
@@ -112,20 +113,20 @@ StepStatus DatabasesPage::status() const
     return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
-bool DatabasesPage::focusField(const QString &where)
+bool DatabasesPage::focusField(const QString &planKey)
 {
-    if (const QModelIndex cell = m_model->cellForKey(where); cell.isValid()) {
+    if (const QModelIndex cell = m_model->cellForKey(planKey); cell.isValid()) {
         m_table->setCurrentIndex(cell);
         m_form->ensureWidgetVisible(m_table);
         m_table->setFocus(Qt::OtherFocusReason);
         return true;
     }
-    if (where.startsWith("connections/"_L1)) {
+    if (planKey.startsWith("connections/"_L1)) {
         loadTabs(plan());
-        const DatabaseConnection connection = connectionNamed(plan(), where.section(u'/', 1, 1));
+        const DatabaseConnection connection = connectionNamed(plan(), planKey.section(u'/', 1, 1));
         m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(connection)));
     }
-    return PlanPage::focusField(where);
+    return PlanPage::focusField(planKey);
 }
 
 QString DatabasesPage::helpText() const
@@ -152,12 +153,13 @@ void DatabasesPage::addHeaderButtons()
 {
     m_removeButton = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
     m_removeButton->setToolTip(tr("Its databases move to the first connection"));
-    QPushButton *add = newButton(tr("&Add connection"), u"addConnectionButton"_s, u"add"_s);
-    add->setToolTip(tr("For databases on another server"));
+    QPushButton *addConnectionButton =
+        newButton(tr("&Add connection"), u"addConnectionButton"_s, u"add"_s);
+    addConnectionButton->setToolTip(tr("For databases on another server"));
     connect(m_removeButton, &QPushButton::clicked, this, &DatabasesPage::removeServer);
-    connect(add, &QPushButton::clicked, this, &DatabasesPage::addServer);
+    connect(addConnectionButton, &QPushButton::clicked, this, &DatabasesPage::addServer);
     headerButtons()->addWidget(m_removeButton, 0, Qt::AlignBottom);
-    headerButtons()->addWidget(add, 0, Qt::AlignBottom);
+    headerButtons()->addWidget(addConnectionButton, 0, Qt::AlignBottom);
 }
 
 void DatabasesPage::addTable()
@@ -175,14 +177,15 @@ void DatabasesPage::addTable()
     m_createButton = newButton({}, u"createDatabasesButton"_s);
     connect(m_createButton, &QPushButton::clicked, this,
             [this] { askToCreate(databasesToCreate(tests())); });
-    QPushButton *sql = newButton(tr("Show S&QL"), u"showSqlButton"_s);
-    connect(sql, &QPushButton::clicked, this,
-            [this, sql] { m_sqlPopover->openAt(sql, Grid(this).chars(kSqlWidth)); });
+    QPushButton *showSqlButton = newButton(tr("Show S&QL"), u"showSqlButton"_s);
+    connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {
+        m_sqlPopover->openAt(showSqlButton, Grid(this).chars(kSqlPopoverWidthChars));
+    });
     headerLayout->addWidget(newHeading(tr("Databases")));
     headerLayout->addWidget(m_tableHint, 1);
     headerLayout->addWidget(m_separateUsersCheck);
     headerLayout->addWidget(m_createButton);
-    headerLayout->addWidget(sql);
+    headerLayout->addWidget(showSqlButton);
     m_form->addGap();
     m_form->addLayout(headerLayout);
 
@@ -191,9 +194,9 @@ void DatabasesPage::addTable()
     m_table->setModel(m_model);
     m_table->setVisibleRowRange(1, 12);
     m_form->addWidget(m_table);
-    m_localHint = new SecondaryLabel;
-    m_localHint->setObjectName(u"localDatabasesLabel"_s);
-    m_form->addWidget(m_localHint);
+    m_localRegistryHint = new SecondaryLabel;
+    m_localRegistryHint->setObjectName(u"localDatabasesLabel"_s);
+    m_form->addWidget(m_localRegistryHint);
     m_form->addWidget(newIssueStrip({u"databases"_s, u"registry"_s}, u"databasesFindings"_s));
 }
 
@@ -205,7 +208,7 @@ void DatabasesPage::addConnectionTest()
                             .makeRows = [this](const QList<ConnectionTest> &tests) {
                                 return databaseRows(tests, plan());
                             }});
-    connect(m_connectionTestPanel, &ConnectionPanel::createRequested, this,
+    connect(m_connectionTestPanel, &ConnectionPanel::createDatabasesRequested, this,
             &DatabasesPage::askToCreate);
     connect(m_creation, &DatabaseCreation::finished, this, &DatabasesPage::onDatabasesCreated);
 }
@@ -215,7 +218,7 @@ void DatabasesPage::addSqlPopover()
     m_sqlPopover = new Popover(this);
     m_sqlPopover->setObjectName(u"sqlPopover"_s);
     m_sqlView = new SqlView(session());
-    m_sqlView->setMinimumHeight(Grid(this).lines(kSqlHeight));
+    m_sqlView->setMinimumHeight(Grid(this).lines(kSqlViewHeightLines));
     m_sqlPopover->createTitledLayout(tr("SQL that creates the databases"))->addWidget(m_sqlView);
 }
 
@@ -275,10 +278,11 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     m_createButton->setVisible(missing > 0);
     const bool hasLocalDatabases = !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
     if (hasLocalDatabases)
-        m_localHint->setText(tr("Each node has its own registry database, such as %1. Change the "
-                                "names on the Nodes and roles page.")
-                                 .arg(plan.nodes.first().database));
-    m_localHint->setVisible(hasLocalDatabases);
+        m_localRegistryHint->setText(
+            tr("Each node has its own registry database, such as %1. Change the "
+               "names on the Nodes and roles page.")
+                .arg(plan.nodes.first().database));
+    m_localRegistryHint->setVisible(hasLocalDatabases);
 }
 
 void DatabasesPage::addServer()
@@ -306,22 +310,23 @@ void DatabasesPage::askToCreate(const QStringList &names)
             ? tr("Create %n databases on %1?", nullptr, count).arg(plan().connection().host)
             : tr("Create %n databases?", nullptr, count),
         tr("%1. Nothing else changes on the server.").arg(names.join(", "_L1)), tr("&Create"),
-        tr("Cancel"), [this](bool create) {
-            if (!create)
+        tr("Cancel"), [this](bool shouldCreate) {
+            if (!shouldCreate)
                 return;
             m_connectionTestPanel->showNote(tr("Creating the databases. You can keep working."));
             m_creation->start();
         });
 }
 
-void DatabasesPage::onDatabasesCreated(const Result<QStringList> &created)
+void DatabasesPage::onDatabasesCreated(const Result<QStringList> &createdDatabases)
 {
-    if (!created) {
-        m_connectionTestPanel->showNote(created.error().text());
+    if (!createdDatabases) {
+        m_connectionTestPanel->showNote(createdDatabases.error().text());
         return;
     }
     m_connectionTestPanel->start(); // Test again, so that the table shows the new databases.
-    m_connectionTestPanel->showNote(tr("%n databases created.", nullptr, int(created->size())));
+    m_connectionTestPanel->showNote(
+        tr("%n databases created.", nullptr, int(createdDatabases->size())));
 }
 
 } // namespace das

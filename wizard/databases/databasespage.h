@@ -30,7 +30,7 @@ public:
     explicit DatabasesPage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusField(const QString &where) override;
+    bool focusField(const QString &planKey) override;
     QString helpText() const override;
 
 protected:
@@ -49,7 +49,7 @@ private:
     void addServer();
     void removeServer();
     void askToCreate(const QStringList &names);
-    void onDatabasesCreated(const Result<QStringList> &created);
+    void onDatabasesCreated(const Result<QStringList> &createdDatabases);
 
     QPushButton *m_removeButton = nullptr;
     QTabBar *m_tabs;
@@ -58,7 +58,7 @@ private:
     DatabaseModel *m_model;
     PlanTable *m_table = nullptr;
     SecondaryLabel *m_tableHint = nullptr;
-    SecondaryLabel *m_localHint = nullptr;
+    SecondaryLabel *m_localRegistryHint = nullptr;
     QCheckBox *m_separateUsersCheck = nullptr;
     QPushButton *m_createButton = nullptr;
     Popover *m_sqlPopover = nullptr;

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-const QString kMissingDatabasesFact = u"missing"_s;
+const QString kMissingDatabasesReportKey = u"missing"_s;
 const QString kDatabasesCheckId = u"databases"_s;
 
 /// Returns the report that lists the missing databases, or nullptr if the test did not get that
@@ -21,7 +21,8 @@ const QString kDatabasesCheckId = u"databases"_s;
 const ProbeReport *databasesReport(const ConnectionTest &test)
 {
     const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
-        return report.check == kDatabasesCheckId && report.facts.contains(kMissingDatabasesFact);
+        return report.check == kDatabasesCheckId &&
+               report.facts.contains(kMissingDatabasesReportKey);
     });
     return found == test.reports.end() ? nullptr : &*found;
 }
@@ -80,8 +81,8 @@ StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnec
             return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
             continue; // Another host of the same connection may have a report.
-        const QStringList missing = stringListFact(*report, kMissingDatabasesFact);
-        const QStringList notCreatable = stringListFact(*report, u"notCreatable"_s);
+        const QStringList missing = stringListFromReport(*report, kMissingDatabasesReportKey);
+        const QStringList notCreatable = stringListFromReport(*report, u"notCreatable"_s);
         const auto count = static_cast<int>(std::ranges::count_if(
             names, [&missing](const QString &name) { return missing.contains(name); }));
         const bool isNotCreatable = std::ranges::any_of(
@@ -104,8 +105,8 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
         const ProbeReport *report = test.isStale ? nullptr : databasesReport(test);
         if (report == nullptr)
             continue;
-        const QStringList notCreatable = stringListFact(*report, u"notCreatable"_s);
-        for (const QString &name : stringListFact(*report, kMissingDatabasesFact)) {
+        const QStringList notCreatable = stringListFromReport(*report, u"notCreatable"_s);
+        for (const QString &name : stringListFromReport(*report, kMissingDatabasesReportKey)) {
             if (!notCreatable.contains(name) && !names.contains(name))
                 names.append(name);
         }

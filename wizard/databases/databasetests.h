@@ -5,8 +5,9 @@
 
 namespace das {
 
-/// Returns the tested state of the databases `names` on `connection`, such as "missing" or "all
-/// exist". `names` is one shared database or the local registries of all nodes.
+/// Returns what the connection test found out about the databases `names`, such as "missing" or
+/// "all exist". `names` holds either one cluster-wide database or the local registries of all
+/// nodes.
 StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnection &connection,
                         const QStringList &names);
 

@@ -24,7 +24,7 @@ namespace das {
 namespace {
 
 constexpr qreal kDatabaseTypeWidth = 26;
-constexpr qreal kServiceWidth = 18;
+constexpr qreal kServiceFieldWidth = 18;
 
 /// Makes the labels of these fields equally wide, so that the fields below each other line up.
 void alignLabels(const QWidget &form, const QList<const QWidget *> &fields)
@@ -138,7 +138,7 @@ void ServerRows::addHostRow()
     m_hostRow->addLineEdit(
         {.fieldKey = connectionKey("service"_L1),
          .objectName = u"databaseServiceEdit"_s,
-         .width = kServiceWidth,
+         .width = kServiceFieldWidth,
          .read =
              [this](const ClusterPlan &plan) {
                  const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
@@ -156,7 +156,7 @@ void ServerRows::addHostRow()
                      connection.sid = std::exchange(connection.service, {}).sliced(1);
              }});
     m_hostRow->addLineEdit(
-        {connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceWidth});
+        {connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceFieldWidth});
 }
 
 void ServerRows::addUrlRow()
@@ -170,7 +170,8 @@ void ServerRows::addUrlRow()
          .read =
              [this](const ClusterPlan &plan) {
                  const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
-                 // A generated URL without a host would hinder the user from typing a URL.
+                 // Do not generate a JDBC URL while the host is empty, because the incomplete URL
+                 // would overwrite the text that the user is typing.
                  return connection.host.isEmpty() ? connection.url
                                                   : jdbcUrl(connection, u"{database}"_s);
              },

@@ -47,14 +47,16 @@ private:
     Form &m_form;
     PlanSession &m_session;
     QString m_connectionName;
-    QSet<QString>
-        m_connectionsInUrlMode; ///< The names of the connections that are in "Edit URL" mode.
+    /// The names of the connections for which the user edits the JDBC URL instead of host and port.
+    QSet<QString> m_connectionsInUrlMode;
 
     ElidedLabel *m_driverLabel = nullptr;
     FormRow *m_hostRow = nullptr;
     FormRow *m_urlRow = nullptr;
     FormRow *m_userRow = nullptr;
-    FormRow *m_passwordRow = nullptr; ///< Replaces m_userRow if each database is a user (schema).
+    /// A row with only a password field. It is shown instead of m_userRow for servers such as
+    /// Oracle, where each database is its own user (schema).
+    FormRow *m_passwordRow = nullptr;
     FormRow *m_urlPreviewRow = nullptr;
     ElidedLabel *m_urlPreview = nullptr;
     QList<PasswordField *> m_passwordFields;

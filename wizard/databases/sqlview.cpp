@@ -21,16 +21,16 @@ SqlView::SqlView(PlanSession &session, QWidget *parent)
       m_session(session),
       m_hint(new SecondaryLabel),
       m_text(new QPlainTextEdit),
-      m_copy(newButton(tr("Cop&y"), u"copySqlButton"_s, u"copy"_s))
+      m_copyButton(newButton(tr("Cop&y"), u"copySqlButton"_s, u"copy"_s))
 {
     const Grid grid(this);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, grid.lines(1.0 / 2), 0, 0);
     layout->setSpacing(grid.lines(1.0 / 2));
     auto *headerLayout = newLayout<QHBoxLayout>();
-    connect(m_copy, &QPushButton::clicked, this, &SqlView::copy);
+    connect(m_copyButton, &QPushButton::clicked, this, &SqlView::copy);
     headerLayout->addWidget(m_hint, 1);
-    headerLayout->addWidget(m_copy);
+    headerLayout->addWidget(m_copyButton);
     layout->addLayout(headerLayout);
     m_text->setObjectName(u"databasesSqlText"_s);
     m_text->setAccessibleName(tr("SQL that creates the databases"));
@@ -47,7 +47,7 @@ void SqlView::load()
     const ProductProfile *profile = m_session.profile();
     const QString sql =
         profile == nullptr ? QString() : createDatabasesSql(*profile, m_session.plan());
-    m_copy->setEnabled(!sql.isEmpty());
+    m_copyButton->setEnabled(!sql.isEmpty());
     m_hint->setText(
         profile == nullptr
             ? tr("Choose a product to see the SQL.")

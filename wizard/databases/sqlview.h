@@ -31,7 +31,7 @@ private:
     PlanSession &m_session;
     QLabel *m_hint;
     QPlainTextEdit *m_text;
-    QPushButton *m_copy;
+    QPushButton *m_copyButton;
 };
 
 } // namespace das
