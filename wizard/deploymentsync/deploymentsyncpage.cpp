@@ -19,19 +19,20 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxVisibleJarRows = 3; ///< A longer list of SVN client libraries scrolls.
+/// The list of SVN client libraries shows at most this many rows, and scrolls if it has more.
+constexpr int kMaxVisibleJarRows = 3;
 const QString kSyncKindKey = u"deploymentSync/kind"_s;
-const QString kCommitterKey = u"deploymentSync/autoCommitNode"_s;
+const QString kSvnCommitNodeKey = u"deploymentSync/autoCommitNode"_s;
 
-/// Returns the IDs of the nodes that can commit. Receivers come first, as they are the usual
-/// choice.
-QStringList committerCandidates(const ClusterPlan &plan)
+/// Returns the IDs of the nodes that can be chosen to commit artifacts to Subversion. Nodes with
+/// the receiver role come first, because they are the usual choice.
+QStringList svnCommitNodeCandidates(const ClusterPlan &plan)
 {
     QStringList receivers;
-    QStringList others;
+    QStringList otherNodeIds;
     for (const NodePlan &node : plan.nodes)
-        (node.roles.testFlag(Role::Receiver) ? receivers : others).append(node.id);
-    return receivers + others;
+        (node.roles.testFlag(Role::Receiver) ? receivers : otherNodeIds).append(node.id);
+    return receivers + otherNodeIds;
 }
 
 } // namespace
@@ -46,7 +47,7 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addGap();
     addRepositoryRows();
     addJarRow();
-    addCommitterRow();
+    addSvnCommitNodeRow();
     m_connectionTestPanel =
         addConnectionPanel({.probes = {u"svn"_s}, .noChangesNote = tr("Nothing was committed.")});
     m_svnWidgets.append(m_connectionTestPanel);
@@ -146,22 +147,23 @@ void DeploymentSyncPage::addJarRow()
     m_svnWidgets.append(row);
 }
 
-void DeploymentSyncPage::addCommitterRow()
+void DeploymentSyncPage::addSvnCommitNodeRow()
 {
     FormRow *row = m_form->addRow();
-    row->addComboBox(
-        {.fieldKey = kCommitterKey,
-         .objectName = u"committerBox"_s,
-         .width = kUserWidth,
-         .choices = committerCandidates,
-         .read =
-             [](const ClusterPlan &plan) {
-                 return int(committerCandidates(plan).indexOf(plan.deploymentSync.autoCommitNode));
-             },
-         .write =
-             [](ClusterPlan &plan, int index) {
-                 plan.deploymentSync.autoCommitNode = committerCandidates(plan)[index];
-             }});
+    row->addComboBox({.fieldKey = kSvnCommitNodeKey,
+                      .objectName = u"committerBox"_s,
+                      .width = kUserWidth,
+                      .choices = svnCommitNodeCandidates,
+                      .read =
+                          [](const ClusterPlan &plan) {
+                              return int(svnCommitNodeCandidates(plan).indexOf(
+                                  plan.deploymentSync.autoCommitNode));
+                          },
+                      .write =
+                          [](ClusterPlan &plan, int index) {
+                              plan.deploymentSync.autoCommitNode =
+                                  svnCommitNodeCandidates(plan)[index];
+                          }});
     row->setExplanation(tr("Deploy artifacts on this node. It is usually a receiver."));
     m_svnWidgets.append(row);
 }

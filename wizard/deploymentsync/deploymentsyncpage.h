@@ -33,7 +33,7 @@ private:
     void addCards();
     void addRepositoryRows();
     void addJarRow();
-    void addCommitterRow();
+    void addSvnCommitNodeRow();
     void setSyncKind(SyncKind kind);
     void addClientJar();
 
