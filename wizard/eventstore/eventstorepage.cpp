@@ -126,7 +126,8 @@ void EventStorePage::addQuorumRow()
     quorum->installEventFilter(m_hostsPanel);
     setHelp(*quorum, tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
                         "hosts with commas."));
-    // The typed text is not reformatted as long as it lists the same hosts as the plan.
+    // Leave the user's text as typed while it lists the same hosts as the plan, so that reloading
+    // the form does not reformat it during typing.
     m_quorumRow->addField(tr("&ZooKeeper quorum"), quorum, u"eventStore/zookeeperQuorum"_s,
                           kFullWidth, [quorum](const ClusterPlan &plan) {
                               const QSignalBlocker blocker(quorum);

@@ -17,11 +17,11 @@ void addHostService(QList<HadoopHost> &hosts, const QString &name, const QString
 {
     if (name.isEmpty())
         return;
-    const auto existing = std::ranges::find(hosts, name, &HadoopHost::name);
-    if (existing == hosts.end())
+    const auto existingHost = std::ranges::find(hosts, name, &HadoopHost::name);
+    if (existingHost == hosts.end())
         hosts.append({name, {serviceName}});
-    else if (!existing->serviceNames.contains(serviceName))
-        existing->serviceNames.append(serviceName);
+    else if (!existingHost->serviceNames.contains(serviceName))
+        existingHost->serviceNames.append(serviceName);
 }
 
 } // namespace
@@ -65,7 +65,7 @@ QList<HostEntry> hostsFromText(const QString &text)
         const bool isAddressFirst = isIpv4(words.value(0));
         QString address;
         QStringList names;
-        const auto flushNames = [&] {
+        const auto addPendingHostNames = [&] {
             for (const QString &name : std::as_const(names)) {
                 if (!address.isEmpty() && !isLoopback(address))
                     hosts.append({name, address});
@@ -78,12 +78,12 @@ QList<HostEntry> hostsFromText(const QString &text)
                 continue;
             }
             if (isAddressFirst)
-                flushNames();
+                addPendingHostNames();
             address = word;
             if (!isAddressFirst)
-                flushNames();
+                addPendingHostNames();
         }
-        flushNames(); // Add the names that follow the last address.
+        addPendingHostNames(); // Add the names that follow the last address.
     }
     return hosts;
 }

@@ -25,8 +25,8 @@ bool usesHdfs(const ProductProfile *profile);
 /// duplicates. Returns an empty list if the events are stored in a database.
 QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs);
 
-/// Returns the names from hadoopHosts() that the plan's table of host names lacks. IP addresses and
-/// invalid names are skipped.
+/// Returns the ZooKeeper, HBase and HDFS host names for which the plan's hosts table has no entry
+/// yet. IP addresses and invalid names are skipped.
 QStringList missingHostNames(const ClusterPlan &plan, bool withHdfs);
 
 /// Parses the lines of a hosts file, or spreadsheet rows with names and addresses in either order.

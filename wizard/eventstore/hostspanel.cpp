@@ -136,13 +136,13 @@ bool HostsPanel::eventFilter(QObject * /*watched*/, QEvent *event)
 
 void HostsPanel::removeSelected()
 {
-    QSet<int> selected;
+    QSet<int> selectedRowNumbers;
     for (const QModelIndex &index : m_table->selectionModel()->selectedIndexes())
-        selected.insert(index.row());
-    if (selected.isEmpty())
+        selectedRowNumbers.insert(index.row());
+    if (selectedRowNumbers.isEmpty())
         return;
-    const int first = *std::ranges::min_element(selected);
-    m_model->removeHosts({selected.cbegin(), selected.cend()});
+    const int first = *std::ranges::min_element(selectedRowNumbers);
+    m_model->removeHosts({selectedRowNumbers.cbegin(), selectedRowNumbers.cend()});
     const int next = std::min(first, m_model->rowCount() - 1);
     m_table->setCurrentIndex(m_model->index(next, HostsModel::NameColumn));
 }
