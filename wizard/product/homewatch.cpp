@@ -19,12 +19,12 @@ HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m
         if (!m_watcher.isCanceled())
             m_session.setHomeAndJarSurveys(m_watcher.result().homes, m_watcher.result().jars);
     });
-    connect(&session, &PlanSession::planReplaced, this, [this] { m_scannedPlaces.reset(); });
+    connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
     connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleScanIfChanged);
     scheduleScanIfChanged();
 }
 
-JarPlaces HomeWatch::places() const
+JarPlaces HomeWatch::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
     JarPlaces places{{}, m_session.resolvePath(plan.source), {}};
@@ -41,7 +41,7 @@ JarPlaces HomeWatch::places() const
 
 void HomeWatch::scheduleScanIfChanged()
 {
-    if (places() != m_scannedPlaces || m_session.plan().product != m_product)
+    if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_product)
         m_scanDelay.start();
 }
 
@@ -53,10 +53,10 @@ void HomeWatch::startScan()
         connect(m_downloadsWatcher, &QFileSystemWatcher::directoryChanged, &m_scanDelay,
                 qOverload<>(&QTimer::start));
     }
-    m_scannedPlaces = places();
+    m_lastScannedPaths = pathsToScan();
     m_product = m_session.plan().product;
     m_watcher.setFuture({}); // Discard the result of an earlier scan that is still running.
-    m_watcher.setFuture(QtConcurrent::run([places = *m_scannedPlaces, product = m_product] {
+    m_watcher.setFuture(QtConcurrent::run([places = *m_lastScannedPaths, product = m_product] {
         return PackSurveys{
             .source = {}, .homes = surveyHomes(places.homes, product), .jars = surveyJars(places)};
     }));

@@ -25,18 +25,22 @@ public:
     explicit HomeWatch(PlanSession &session, QObject *parent = nullptr);
 
 private:
-    JarPlaces places() const;
+    JarPlaces pathsToScan() const;
     void scheduleScanIfChanged();
     void startScan();
 
     PlanSession &m_session;
-    QTimer m_scanDelay;                       ///< Delays the scan until the user pauses typing.
-    std::optional<JarPlaces> m_scannedPlaces; ///< The paths of the latest scan.
+    QTimer m_scanDelay; ///< Delays the scan until the user pauses typing.
+    /// The jar, product pack and installation folder paths that the latest scan examined.
+    std::optional<JarPlaces> m_lastScannedPaths;
     /// The plan's product ID at the latest scan. It is used for installation folders whose version
     /// cannot be detected from their files.
     QString m_product;
-    QFutureWatcher<PackSurveys> m_watcher; ///< The result does not include the product pack.
-    /// Watches the Downloads folder. The first scan creates it, so that the window opens sooner.
+    /// Delivers the result of the background scan, which covers the installation folders and jars
+    /// but not the product pack.
+    QFutureWatcher<PackSurveys> m_watcher;
+    /// Watches the Downloads folder for new jars. The watcher is not created until the first scan,
+    /// so that the window opens sooner.
     QFileSystemWatcher *m_downloadsWatcher = nullptr;
 };
 

@@ -57,31 +57,33 @@ void JarButton::onDownloadsFinished()
     if (m_watcher.isCanceled())
         return;
     QStringList paths;
-    QStringList reasons;
-    QStringList pages;
+    QStringList failureMessages;
+    QStringList downloadPageUrls;
     for (int i = 0; i < m_requestedJars.size(); ++i) {
         const Result<QString> path = m_watcher.resultAt(i);
-        const JarSource manualSource = withoutMaven(m_requestedJars[i]);
+        const JarSource manualDownloadSource = withoutMaven(m_requestedJars[i]);
         if (path) {
             paths.append(*path);
-        } else if (!pages.contains(manualSource.page)) {
-            reasons.append(Error{path.error().message, manualSource.name}.text() + u'\n' +
-                           manualSource.page);
-            pages.append(manualSource.page);
-            m_manualDownloads.append(manualSource.name);
+        } else if (!downloadPageUrls.contains(manualDownloadSource.page)) {
+            failureMessages.append(Error{path.error().message, manualDownloadSource.name}.text() +
+                                   u'\n' + manualDownloadSource.page);
+            downloadPageUrls.append(manualDownloadSource.page);
+            m_manualDownloads.append(manualDownloadSource.name);
         }
     }
     addJarsToPlan(paths);
-    if (pages.isEmpty())
+    if (downloadPageUrls.isEmpty())
         return;
-    m_page.dialogs().ask(tr("Save these jars in your Downloads folder"), reasons.join(u"\n\n"_s),
-                         tr("&Open in browser"), tr("Cancel"), [pages](bool shouldOpen) {
-                             for (const QString &page : shouldOpen ? pages : QStringList())
-                                 QDesktopServices::openUrl(QUrl(page));
-                         });
+    m_page.dialogs().ask(
+        tr("Save these jars in your Downloads folder"), failureMessages.join(u"\n\n"_s),
+        tr("&Open in browser"), tr("Cancel"), [downloadPageUrls](bool shouldOpen) {
+            for (const QString &page : shouldOpen ? downloadPageUrls : QStringList())
+                QDesktopServices::openUrl(QUrl(page));
+        });
 }
 
-/// Adds the jars at `paths` to the plan, except for jars that the plan got during the download.
+/// Adds the downloaded jars at `paths` to the plan. Skips a jar that the plan no longer lacks, for
+/// example because the user added it during the download.
 void JarButton::addJarsToPlan(const QStringList &paths)
 {
     QStringList missing;

@@ -30,7 +30,8 @@ private:
 
     PlanPage &m_page;
     PlanSession &m_session;
-    QList<JarSource> m_requestedJars; ///< The jars requested from Maven, in result order.
+    /// The jars being downloaded from Maven, in the same order as the results of m_watcher.
+    QList<JarSource> m_requestedJars;
     QStringList m_manualDownloads; ///< The file names of the jars that the user downloads manually.
     QFutureWatcher<Result<QString>> m_watcher;
 };

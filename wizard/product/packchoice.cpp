@@ -36,7 +36,7 @@ PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_s
     auto *column = newLayout<QVBoxLayout>(this, 0);
     column->addLayout(newPathRow());
     m_view = new PackView;
-    connect(m_view, &PackView::productChosen, this, &PackChoice::adoptProduct);
+    connect(m_view, &PackView::productChosen, this, &PackChoice::setPlanProduct);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_watcher.isCanceled())
             onInspectionFinished(m_watcher.result());
@@ -103,8 +103,9 @@ QLayout *PackChoice::newPathRow()
     m_pathEdit->setObjectName(u"sourceEdit"_s);
     setHelp(*m_pathEdit,
             tr("The product pack as downloaded, in the version that runs on the nodes."));
-    m_pathEdit->setAcceptDrops(
-        false); // A dropped file replaces the pack instead of inserting text.
+    // Refuse drops, so that a dropped file is chosen as the product pack instead of being inserted
+    // as text.
+    m_pathEdit->setAcceptDrops(false);
     m_statusIcon = m_pathEdit->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
     m_statusIcon->setVisible(false);
     m_pathEdit->setPlaceholderText(tr("The zip or folder from WSO2"));
@@ -113,7 +114,8 @@ QLayout *PackChoice::newPathRow()
     connect(m_pathEdit, &QLineEdit::editingFinished, this, [this] {
         if (m_typingDelay.isActive())
             inspectIfPathChanged();
-        // Expand "~", because another user may open the plan.
+        // Replace a leading "~" with the home directory, because "~" would mean a different folder
+        // if another user opened the plan.
         if (plan().source.startsWith(u'~'))
             setSource(m_session.resolvePath(plan().source));
     });
@@ -194,7 +196,7 @@ void PackChoice::inspectIfPathChanged()
     if (path == m_inspectedPath)
         return;
     m_inspectedPath = path;
-    m_shouldAdoptProduct = !m_isOpeningPlan;
+    m_shouldSetPlanProduct = !m_isOpeningPlan;
     inspect();
 }
 
@@ -202,7 +204,7 @@ void PackChoice::inspect()
 {
     m_inspection.reset();
     m_session.setSourceSurvey(std::nullopt);
-    m_displayedKey.clear();
+    m_displayedPathAndProduct.clear();
     m_watcher.setFuture({}); // Discard the result of an inspection that is still running.
     if (m_inspectedPath.isEmpty()) {
         m_readingMessageDelay.stop();
@@ -210,7 +212,7 @@ void PackChoice::inspect()
     } else {
         m_readingMessageDelay.start();
         m_watcher.setFuture(QtConcurrent::run(inspectPack, m_inspectedPath,
-                                              m_shouldAdoptProduct ? QString() : plan().product));
+                                              m_shouldSetPlanProduct ? QString() : plan().product));
     }
     emit m_page.statusChanged();
 }
@@ -219,23 +221,23 @@ void PackChoice::onInspectionFinished(const PackInspection &inspection)
 {
     m_readingMessageDelay.stop();
     m_inspection = inspection;
-    if (m_shouldAdoptProduct && inspection.profile != nullptr) {
-        adoptProduct(inspection.profile->id);
+    if (m_shouldSetPlanProduct && inspection.profile != nullptr) {
+        setPlanProduct(inspection.profile->id);
         m_session.endMerge();
-        m_shouldAdoptProduct = false;
+        m_shouldSetPlanProduct = false;
     }
     m_session.setSourceSurvey(inspection.survey);
     showState();
     emit m_page.statusChanged();
 }
 
-void PackChoice::adoptProduct(const QString &id)
+void PackChoice::setPlanProduct(const QString &id)
 {
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kPackUndoMergeKey);
     if (!m_inspection->candidates.isEmpty()) {
-        m_shouldAdoptProduct = false;
+        m_shouldSetPlanProduct = false;
         inspect();
     }
 }
@@ -257,19 +259,20 @@ void PackChoice::showState()
 QList<Issue> PackChoice::notices() const
 {
     QList<Issue> notices = m_session.issuesUnder({u"source"_s});
-    // PackView shows a version mismatch in a separate panel, which has a button to fix it.
+    // Leave out the issue that the pack and the plan have different product versions, because
+    // PackView shows it in a separate panel with a button to fix it.
     notices.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
     return notices;
 }
 
 void PackChoice::showPack()
 {
-    const QString displayedKey = m_inspection ? m_inspectedPath + u' ' + plan().product
-                                 : m_inspectedPath.isEmpty() ? u"-"_s
-                                                             : QString();
-    if (displayedKey == m_displayedKey)
+    const QString pathAndProduct = m_inspection ? m_inspectedPath + u' ' + plan().product
+                                   : m_inspectedPath.isEmpty() ? u"-"_s
+                                                               : QString();
+    if (pathAndProduct == m_displayedPathAndProduct)
         return;
-    m_displayedKey = displayedKey;
+    m_displayedPathAndProduct = pathAndProduct;
     if (m_inspection)
         m_view->showInspection(*m_inspection, plan().product, notices());
     else if (m_inspectedPath.isEmpty())

@@ -31,12 +31,14 @@ public:
     /// Selects and inspects the pack at `path`, which comes from a file dialog or from a drop.
     void choose(const QString &path);
     StepStatus status() const;
-    /// Returns why the user cannot continue yet, or an empty string if the pack is no obstacle.
+    /// Returns why the user cannot continue with the chosen product pack, or an empty string if the
+    /// user can continue.
     QString reasonNotReady() const;
 
 private:
     QLayout *newPathRow();
-    /// Sets the plan's pack path. A resulting change of the product joins the same undo step.
+    /// Sets the path of the product pack in the plan. If the plan's product version changes as a
+    /// result, both changes form one undo step.
     void setSource(const QString &path);
     const ClusterPlan &plan() const { return m_session.plan(); }
     void chooseFile();
@@ -47,7 +49,7 @@ private:
     void inspectIfPathChanged();
     void inspect();
     void onInspectionFinished(const PackInspection &inspection);
-    void adoptProduct(const QString &id);
+    void setPlanProduct(const QString &id);
     void showState();
     /// Returns the issues of the pack that are shown in panels below the path field.
     QList<Issue> notices() const;
@@ -56,21 +58,25 @@ private:
     PlanPage &m_page;
     PlanSession &m_session;
     QLineEdit *m_pathEdit = nullptr;
-    QAction *m_statusIcon =
-        nullptr; ///< The icon in the path field that shows if the pack is recognised.
+    /// The icon in the path field that shows whether the product pack is recognised.
+    QAction *m_statusIcon = nullptr;
     QPushButton *m_sampleButton = nullptr;
     PackView *m_view = nullptr;
-    QTimer m_typingDelay;         ///< Delays the inspection until the user pauses typing.
-    QTimer m_readingMessageDelay; ///< Delays the "Reading" message, so that a fast inspection does
-                                  ///< not flicker.
-    QString m_inspectedPath;      ///< The resolved path of the running or latest inspection.
+    QTimer m_typingDelay; ///< Delays the inspection until the user pauses typing.
+    /// Delays the "Reading" message, so that it does not flash up when the pack is read quickly.
+    QTimer m_readingMessageDelay;
+    QString m_inspectedPath; ///< The resolved path of the running or latest inspection.
     /// The result for m_inspectedPath; empty while the inspection is running.
     std::optional<PackInspection> m_inspection;
-    QFutureWatcher<PackInspection> m_watcher; ///< Watches only the latest inspection.
-    QString m_displayedKey; ///< Identifies the path and product that m_view shows, to skip needless
-                            ///< updates.
-    /// Whether the user chose this pack, in which case the plan takes over the pack's product.
-    bool m_shouldAdoptProduct = false;
+    /// Delivers the result of the background inspection of the pack. Earlier inspections are
+    /// ignored.
+    QFutureWatcher<PackInspection> m_watcher;
+    /// The pack path and product ID that m_view currently shows. The view is rebuilt only if they
+    /// change.
+    QString m_displayedPathAndProduct;
+    /// Whether to switch the plan to the pack's product version once the pack has been inspected.
+    /// This is true if the user has just chosen the pack.
+    bool m_shouldSetPlanProduct = false;
     bool m_isOpeningPlan = true; ///< Whether the pack path comes from a plan that is being opened.
 };
 

@@ -40,15 +40,15 @@ PackInspection unrecognisedPackResult(const QString &path, const RecognisedPack 
             {.id = {},
              .message = Text::tr("%1 is not supported").arg(pack.versionLine),
              .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.cause)});
-    PackInspection ambiguous =
+    PackInspection ambiguousResult =
         unusablePackResult(path, pack.reason, Text::tr("Unknown pack version"),
                            Text::tr("Choose the version of the pack"),
                            {.id = {},
                             .severity = Severity::Warning,
                             .message = Text::tr("Which version is this pack?"),
                             .detail = Text::tr("Its files match several versions.")});
-    ambiguous.candidates = pack.candidates;
-    return ambiguous;
+    ambiguousResult.candidates = pack.candidates;
+    return ambiguousResult;
 }
 
 } // namespace
@@ -67,14 +67,14 @@ PackInspection inspectPack(const QString &path, const QString &product)
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
         return unreadablePackResult(path, pack.error());
-    const Result<RecognisedPack> recognised = recognisePack(**pack, product);
-    if (!recognised)
-        return unreadablePackResult(path, recognised.error());
-    if (recognised->profile == nullptr)
-        return unrecognisedPackResult(path, *recognised);
-    PackSurvey survey = surveyPack(**pack, *recognised->profile);
+    const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
+    if (!recognisedPack)
+        return unreadablePackResult(path, recognisedPack.error());
+    if (recognisedPack->profile == nullptr)
+        return unrecognisedPackResult(path, *recognisedPack);
+    PackSurvey survey = surveyPack(**pack, *recognisedPack->profile);
     survey.path = path;
-    return {recognised->profile, survey};
+    return {recognisedPack->profile, survey};
 }
 
 QString productName(const ProductProfile &profile)

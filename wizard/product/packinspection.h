@@ -13,10 +13,10 @@ namespace das {
 
 /// The result of inspecting the path of a product pack.
 struct PackInspection {
-    const ProductProfile *profile =
-        nullptr; ///< The pack's product; nullptr if it is not recognised.
-    /// The pack's contents for the validation rules, or the reason why the pack is unusable. Empty
-    /// if the path does not exist.
+    /// The profile of the product version found in the pack, or nullptr if it is not recognised.
+    const ProductProfile *profile = nullptr;
+    /// A summary of the pack's files, which plan validation needs, or the reason why the pack is
+    /// unusable. It is std::nullopt if the path does not exist.
     std::optional<PackSurvey> survey = {};
 
     // The following members are set only if the pack is not recognised.
@@ -26,7 +26,7 @@ struct PackInspection {
     QStringList candidates = {}; ///< The IDs of the product versions that match the pack's files.
 };
 
-/// Opens the pack at `path`, detects its product and surveys its contents.
+/// Opens the product pack at `path`, detects its product version and summarizes its files.
 ///
 /// `product` is the product ID to assume if the version is ambiguous; it may be empty. A failure is
 /// reported in PackInspection::problem. The function reads files, so call it in a worker thread.

@@ -32,11 +32,11 @@ void PackView::showInspection(const PackInspection &inspection, const QString &p
     clear();
     const ProductProfile *profile = inspection.profile;
     if (profile == nullptr) {
-        addProblem(inspection);
+        addProblemPanel(inspection);
         setAccessibleName(inspection.problem.message);
     } else {
         if (plannedProduct != profile->id)
-            addMismatch(*profile, plannedProduct);
+            addVersionMismatchPanel(*profile, plannedProduct);
         addLine(u"ok"_s, productName(*profile) + u' ' + productVersion(*profile))
             ->setObjectName(u"recognisedTitle"_s);
         for (const Issue &notice : notices)
@@ -57,7 +57,7 @@ void PackView::clear()
     layout()->addWidget(m_content);
 }
 
-void PackView::addProblem(const PackInspection &inspection)
+void PackView::addProblemPanel(const PackInspection &inspection)
 {
     m_layout->addWidget(new IssuePanel(inspection.problem));
     for (const QString &id : inspection.candidates) {
@@ -69,13 +69,14 @@ void PackView::addProblem(const PackInspection &inspection)
     }
 }
 
-void PackView::addMismatch(const ProductProfile &pack, const QString &plannedProduct)
+void PackView::addVersionMismatchPanel(const ProductProfile &pack, const QString &plannedProduct)
 {
-    const ProductProfile *planned = profileById(plannedProduct);
+    const ProductProfile *plannedProfile = profileById(plannedProduct);
     auto *notice = new IssuePanel(
         {.id = {},
          .message = tr("The plan is for %1, but the pack is %2")
-                        .arg(planned != nullptr ? planned->title : plannedProduct, pack.title),
+                        .arg(plannedProfile != nullptr ? plannedProfile->title : plannedProduct,
+                             pack.title),
          .detail = tr("Choose another pack, or change the version in the plan."),
          .fix = {tr("&Use %1").arg(pack.title),
                  [id = pack.id](ClusterPlan &plan) { plan.product = id; }}});

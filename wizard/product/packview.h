@@ -29,9 +29,10 @@ signals:
     void productChosen(const QString &id);
 
 private:
-    /// Adds a panel with the problem, and a button for each version that matches the pack.
-    void addProblem(const PackInspection &inspection);
-    void addMismatch(const ProductProfile &pack, const QString &plannedProduct);
+    /// Adds a panel that explains why the pack is not recognised, and a button for each product
+    /// version that the pack could be.
+    void addProblemPanel(const PackInspection &inspection);
+    void addVersionMismatchPanel(const ProductProfile &pack, const QString &plannedProduct);
     QLabel *addLine(const QString &iconName, const QString &text);
 
     QWidget *m_content = nullptr; ///< The container of all child widgets; clear() replaces it.
