@@ -17,13 +17,13 @@ namespace {
 Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interruption &interruption,
                    const CommandContext &context)
 {
-    const QList<JarSurvey> localJars = surveyJars({}).around;
+    const QList<JarSurvey> localJars = surveyJars({}).discovered;
     for (const JarSource &jar : missingJars(plan, packs)) {
         if (!namesOf(missingJars(plan, packs)).contains(jar.name))
             continue; // An earlier download, such as WSO2's SVNKit bundle, already provides this
                       // jar.
         Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
-        const JarSource manualSource = withoutMaven(jar);
+        const JarSource manualSource = manualDownloadFor(jar);
         const auto downloaded =
             std::ranges::find(localJars, QString(manualSource.name), &JarSurvey::name);
         if (!path && manualSource.artifact.isEmpty() && downloaded != localJars.end())

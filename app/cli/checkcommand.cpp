@@ -14,11 +14,11 @@ void runCheck(CommandContext &context)
     if (!work)
         return;
     const QString &source = work->source;
-    JarPlaces places{{}, source, {}};
+    JarSearchPaths places{{}, source, {}};
     for (const NodePlan &node : work->plan.nodes)
         places.homes.append(node.filesPath());
     for (const QString &jar : jarsOf(work->plan))
-        places.named.insert(jar, jar);
+        places.inPlan.insert(jar, jar);
     const PackSurveys packs{surveyPackAt(source, work->plan.product),
                             surveyHomes(places.homes, work->plan.product), surveyJars(places)};
     const QList<Issue> issues = validate(work->plan, work->profile, packs);

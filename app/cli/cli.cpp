@@ -138,7 +138,8 @@ void run(const QStringList &arguments, CommandContext &context)
     } catch (const CLI::ParseError &parseError) {
         std::ostringstream errorOutput;
         const int code = program.exit(parseError, context.streams.out, errorOutput);
-        context.streams.err << plainLines(QString::fromStdString(errorOutput.str())).toStdString();
+        context.streams.err
+            << sanitizedLines(QString::fromStdString(errorOutput.str())).toStdString();
         context.exitCode = code == 0 ? ExitDone : ExitUsage;
         return;
     }

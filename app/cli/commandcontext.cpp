@@ -31,12 +31,12 @@ void CommandContext::message(const QString &line) const
 
 void CommandContext::printText(const QString &lines) const
 {
-    streams.out << plainLines(lines).toStdString();
+    streams.out << sanitizedLines(lines).toStdString();
 }
 
 void CommandContext::printJson(const QByteArray &json) const
 {
-    streams.out << plainJson(json).toStdString();
+    streams.out << sanitizedJson(json).toStdString();
 }
 
 void CommandContext::printItem(const QString &line, const QJsonObject &object)
@@ -58,9 +58,9 @@ void CommandContext::printWritten(const QStringList &paths, const QStringList &n
     for (const QString &note : notes)
         message(note);
     for (const QString &path : paths) {
-        if (!path.endsWith(kOlderSuffix))
+        if (!path.endsWith(kBackupCopySuffix))
             print(path);
-        else if (QFileInfo::exists(path.chopped(kOlderSuffix.size())))
+        else if (QFileInfo::exists(path.chopped(kBackupCopySuffix.size())))
             message(Text::tr("%1: backup of the previous file").arg(path));
         else
             message(Text::tr("%1: renamed, because it is no longer in the plan").arg(path));
@@ -69,11 +69,11 @@ void CommandContext::printWritten(const QStringList &paths, const QStringList &n
 
 bool CommandContext::write(const QString &path, const QByteArray &bytes)
 {
-    const Result<bool> isOlderKept = writeKeepingOlder(path, bytes);
+    const Result<bool> isOlderKept = writeFileWithBackupCopy(path, bytes);
     if (!isOlderKept)
         stop(ExitFailure, isOlderKept.error());
     else if (*isOlderKept)
-        printWritten({path + kOlderSuffix});
+        printWritten({path + kBackupCopySuffix});
     return isOlderKept.has_value();
 }
 
@@ -184,8 +184,8 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
             return std::nullopt;
-        if (reads.turnTo(*pack))
-            survey.isRunning = runningServer(*pack, *work.profile) != 0;
+        if (reads.setPack(*pack))
+            survey.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
             survey = surveyPack(reads, *work.profile);
         if (isSource)

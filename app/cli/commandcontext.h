@@ -47,7 +47,7 @@ struct CommandContext {
     /// Prints the written paths to standard output. The notes, and the paths of older files that
     /// were renamed, go to standard error.
     void printWritten(const QStringList &paths, const QStringList &notes = {}) const;
-    /// Writes an output file with writeKeepingOlder(). If that fails, prints the error, sets
+    /// Writes an output file with writeFileWithBackupCopy(). If that fails, prints the error, sets
     /// ExitFailure and returns false.
     bool write(const QString &path, const QByteArray &bytes);
     /// Returns whether the input stream is a terminal, so that the user can be prompted.

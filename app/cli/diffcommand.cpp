@@ -50,9 +50,9 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
             const auto isBinary = file.stock.contains('\0') || written.contains('\0');
             printDiffs(node.id, {file.path, file.stock, written, {}, file.isNew, isBinary, {}},
                        {u"stock"_s, u"written"_s});
-            printDiffs(node.id, {file.path, written, file.now, {}, false, isBinary, {}},
+            printDiffs(node.id, {file.path, written, file.current, {}, false, isBinary, {}},
                        {u"written"_s, u"now"_s});
-            if (written != file.now)
+            if (written != file.current)
                 context.exitCode = ExitNegative;
         }
     }

@@ -53,7 +53,7 @@ void listSets(const QStringList &homes, CommandContext &context)
 void refuse(const QList<EditedFile> &edited, CommandContext &context)
 {
     for (const EditedFile &file : edited) {
-        const FileChange change{file.path, file.now, file.saved, 0644, false, false, {}};
+        const FileChange change{file.path, file.current, file.saved, 0644, false, false, {}};
         context.printText(diffOf(file.home, change, Passwords::Masked).unified);
         context.message(file.home + u'/' + file.path + u": "_s +
                         Text::tr("was edited after the last deployment"));

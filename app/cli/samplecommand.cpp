@@ -64,7 +64,7 @@ void runSample(CommandContext &context)
 QStringList patternNames()
 {
     QStringList names;
-    for (const Word<Pattern> &pattern : kPatternWords)
+    for (const Keyword<Pattern> &pattern : kPatternWords)
         names.append(pattern.word);
     return names;
 }

@@ -14,8 +14,8 @@ namespace das {
 
 namespace {
 
-/// The home without symbolic links.
-Result<QString> realHome(const HomeChanges &changes)
+/// Returns the installation folder with symbolic links resolved. Fails if it does not exist.
+Result<QString> resolveHome(const HomeChanges &changes)
 {
     if (changes.home.isEmpty() || !QFileInfo(changes.home).isDir())
         return fail(
@@ -25,14 +25,14 @@ Result<QString> realHome(const HomeChanges &changes)
     return realPathOf(changes.home);
 }
 
-/// Two nodes may not write into one home, nor to one file by way of symbolic links.
-Result<> checkApart(const QList<HomeChanges> &homes)
+/// Fails if two nodes share an installation folder, or share a file through symbolic links.
+Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
 {
     QMap<QString, QString> nodeOfPath;
     for (const HomeChanges &home : homes) {
         QStringList paths{home.home};
         for (const PendingFile &file : home.files) {
-            const Result<QString> target = targetOf(home.home, file.saved.path);
+            const Result<QString> target = resolveTargetPath(home.home, file.saved.path);
             if (!target)
                 return tl::unexpected(target.error());
             paths.append(*target);
@@ -50,24 +50,25 @@ Result<> checkApart(const QList<HomeChanges> &homes)
     return {};
 }
 
-/// The homes that have changes, without symbolic links; no two of them at one place.
+/// Returns the entries of `homes` that have changes, with their paths resolved. Fails if a folder
+/// is missing or shared by two nodes.
 Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
 {
     homes.removeIf([](const HomeChanges &home) { return home.files.isEmpty(); });
     for (HomeChanges &home : homes) {
-        const Result<QString> real = realHome(home);
+        const Result<QString> real = resolveHome(home);
         if (!real)
             return tl::unexpected(real.error());
         home.home = *real;
     }
-    if (const Result<> apart = checkApart(homes); !apart)
-        return tl::unexpected(apart.error());
+    if (const Result<> checked = checkNoSharedPaths(homes); !checked)
+        return tl::unexpected(checked.error());
     return homes;
 }
 
-/// The server may read a file through its group: where root owns it, since no server runs as root,
-/// and where somebody has closed it to all but that group.
-int modeFor(const QString &target, int mode)
+/// Returns `mode` plus the existing file's group read permission if the server may depend on it.
+/// That is the case if root owns the file but its group is not root, or if others cannot read it.
+int modeKeepingGroupRead(const QString &target, int mode)
 {
     const std::optional<struct stat> status = statusOf(target).value_or(std::nullopt);
     const bool needsGroup = status && ((status->st_uid == 0 && status->st_gid != 0) ||
@@ -75,26 +76,28 @@ int modeFor(const QString &target, int mode)
     return needsGroup ? mode | int(status->st_mode & S_IRGRP) : mode;
 }
 
-/// Makes both copies of a file, as it is and as it will be.
+/// Stores the current and the new version of `file` in the backup. Fails if the file was edited
+/// after the change was computed.
 Result<> saveFile(BackupSet &set, const PendingFile &file)
 {
     const SavedFile &saved = file.saved;
     const bool isNew = saved.before.isEmpty();
-    const Result<QString> target = targetOf(set.home, saved.path);
-    const Result<QString> now = target ? hashOfFile(*target) : target;
-    if (!now)
-        return tl::unexpected(now.error());
-    if (*now != saved.before)
+    const Result<QString> target = resolveTargetPath(set.home, saved.path);
+    const Result<QString> currentHash = target ? hashOfFile(*target) : target;
+    if (!currentHash)
+        return tl::unexpected(currentHash.error());
+    if (*currentHash != saved.before)
         return fail(Text::tr("was edited after the changes were computed; review them again"),
                     *target);
     if (const Result<> made = makeCopyFolders(set, saved); !made)
         return made;
     set.files.append(saved);
-    if (const Result<> copied = isNew ? Result<>() : copyFile(*target, set.saved(saved));
+    if (const Result<> copied = isNew ? Result<>() : copyFile(*target, set.savedCopyPath(saved));
         !copied || saved.after.isEmpty())
         return copied;
-    return writeFileLike(isNew ? ownerModel(set.home) : *target, modeFor(*target, file.mode),
-                         set.written(saved), qUncompress(file.compressed));
+    return writeFileLike(isNew ? ownerReferenceFile(set.home) : *target,
+                         modeKeepingGroupRead(*target, file.mode), set.writtenCopyPath(saved),
+                         qUncompress(file.compressedContent));
 }
 
 } // namespace
@@ -104,12 +107,12 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
       home(std::move(folder))
 {
     for (const FileChange &change : changes) {
-        const bool goes = !change.isNew && change.after.isEmpty();
+        const bool isRemoved = !change.isNew && change.after.isEmpty();
         files.append({{change.isNew ? QString() : sha256Of(change.before),
-                       goes ? QString() : sha256Of(change.after), change.path},
+                       isRemoved ? QString() : sha256Of(change.after), change.path},
                       change.mode,
                       qCompress(change.after, 1)});
-        files.last().compressed.squeeze();
+        files.last().compressedContent.squeeze();
     }
 }
 
@@ -133,7 +136,8 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
         }
         return {};
     };
-    const Result<QList<BackupSet>> sets = writeSets(paths, {{kSetPlan, planJson}}, saveFiles);
+    const Result<QList<BackupSet>> sets =
+        writeSets(paths, {{kBackupPlanFileName, planJson}}, saveFiles);
     if (!sets)
         return tl::unexpected(sets.error());
 

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Deploys computed changes to installation folders on this computer as one transaction, and keeps
+/// a backup in each folder. The command line and the wizard's deploy page call applyToHomes().
+
 #include "apply/backupset.h"
 #include "change/nodechanges.h"
 #include "support/longwork.h"
@@ -10,15 +14,15 @@
 
 namespace das {
 
-/// What is needed of a FileChange to write it: little, since those of all homes wait for the last
-/// one.
+/// A compact form of a FileChange. It saves memory, because the changes of all nodes are held
+/// until the last one has been computed.
 struct PendingFile {
     SavedFile saved;
     int mode = 0;
-    QByteArray compressed; ///< what it becomes, by qCompress()
+    QByteArray compressedContent; ///< The new content of the file, compressed with qCompress().
 };
 
-/// What one home becomes.
+/// The file changes to deploy to one node's installation folder.
 struct HomeChanges {
     HomeChanges() = default;
     HomeChanges(QString node, QString folder, const QList<FileChange> &changes);
@@ -28,23 +32,24 @@ struct HomeChanges {
     QList<PendingFile> files;
 };
 
-/// What was done to one home.
+/// The result of a deployment to one installation folder.
 struct AppliedHome {
     QString nodeId;
     QString home;
-    QStringList files; ///< below the home
-    QString backup;    ///< the folder of what was there before
+    QStringList files; ///< The changed files, relative to the installation folder.
+    QString backup;    ///< The path of the backup that contains the previous files.
 };
 
-/// Writes into all homes, or into none. Refuses, touching nothing, a home that is not there, that
-/// an interrupted run left half written, or that another run is writing; two nodes with one home;
-/// and a file that is no longer as its FileChange saw it. Every file is staged beside its place
-/// and on the disk before the first one is renamed; a failure after that puts all back. What was
-/// there goes into a backup set in each home, `planJson` with it. Homes without changes are left
-/// alone and do not appear in the answer.
+/// Deploys the changes to all installation folders, or to none. The previous files and `planJson`
+/// are stored in a backup in each folder. Folders without changes are omitted from the result.
 ///
-/// Owner, group, mode and access lists stay; a file that is a symbolic link is written where it
-/// leads. A hard link is cut: the other name may belong to another node's home.
+/// Fails without changing anything if a folder is missing, locked, shared by two nodes or left
+/// incomplete by an interrupted deployment, or if a file was edited after its change was computed.
+/// All new files are flushed to disk before the first is renamed into place. A later failure
+/// restores the previous files.
+///
+/// Owner, group and ACLs are preserved, and symbolic links are followed. Hard links are broken,
+/// because the other name may belong to another node.
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
                                         const Progress &progress = {});
 

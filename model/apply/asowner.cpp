@@ -17,8 +17,8 @@ namespace das {
 
 namespace {
 
-/// The first of these that does not belong to root, if any.
-std::optional<struct stat> homeOfOthers(const QStringList &homes)
+/// Returns the status of the first folder in `homes` that root does not own, if there is one.
+std::optional<struct stat> firstNonRootFolderStatus(const QStringList &homes)
 {
     for (const QString &home : homes) {
         struct stat status {};
@@ -28,31 +28,32 @@ std::optional<struct stat> homeOfOthers(const QStringList &homes)
     return std::nullopt;
 }
 
-QList<gid_t> ownGroups()
+QList<gid_t> threadGroups()
 {
     QList<gid_t> groups(::getgroups(0, nullptr));
     groups.resize(::getgroups(int(groups.size()), groups.data()));
     return groups;
 }
 
-/// Of this thread; setgroups() would change those of all.
-void setOwnGroups(const QList<gid_t> &groups)
+/// Sets the supplementary groups of this thread only. glibc's setgroups() affects all threads.
+void setThreadGroups(const QList<gid_t> &groups)
 {
 #ifdef SYS_setgroups32
-    constexpr long kCall = SYS_setgroups32;
+    constexpr long kSyscallNumber = SYS_setgroups32;
 #else
-    constexpr long kCall = SYS_setgroups;
+    constexpr long kSyscallNumber = SYS_setgroups;
 #endif
-    ::syscall(kCall, size_t(groups.size()), groups.constData());
+    ::syscall(kSyscallNumber, size_t(groups.size()), groups.constData());
 }
 
-/// Those of the account, its main one first; of one that has no name here, that of its home.
+/// Returns the groups of the folder's owner, primary group first. If the owner is not in the user
+/// database, returns the group of the folder.
 QList<gid_t> groupsOf(const struct stat &home)
 {
     struct passwd account {};
     struct passwd *found = nullptr;
-    std::array<char, 16384> texts{};
-    if (::getpwuid_r(home.st_uid, &account, texts.data(), texts.size(), &found) != 0 || !found)
+    std::array<char, 16384> buffer{};
+    if (::getpwuid_r(home.st_uid, &account, buffer.data(), buffer.size(), &found) != 0 || !found)
         return {home.st_gid};
     int count = 1024;
     QList<gid_t> groups(count);
@@ -65,14 +66,14 @@ QList<gid_t> groupsOf(const struct stat &home)
 
 AsOwner::AsOwner(const QStringList &homes)
 {
-    const std::optional<struct stat> home = homeOfOthers(homes);
+    const std::optional<struct stat> home = firstNonRootFolderStatus(homes);
     if (!home || ::setfsuid(uid_t(-1)) != 0)
         return;
-    m_isRoot = true;
-    m_groups = ownGroups();
+    m_hasSwitched = true;
+    m_previousGroups = threadGroups();
     const QList<gid_t> groups = groupsOf(*home);
-    setOwnGroups(groups);
-    m_group = gid_t(::setfsgid(groups.first()));
+    setThreadGroups(groups);
+    m_previousGroup = gid_t(::setfsgid(groups.first()));
     // These calls return the previous ID even if they fail, so only a second call shows a failure.
     std::ignore = ::setfsuid(home->st_uid);
     m_hasFailed = uid_t(::setfsuid(uid_t(-1))) != home->st_uid ||
@@ -81,12 +82,12 @@ AsOwner::AsOwner(const QStringList &homes)
 
 AsOwner::~AsOwner()
 {
-    if (!m_isRoot)
+    if (!m_hasSwitched)
         return;
     // A thread may always return to the IDs of its process.
     std::ignore = ::setfsuid(0);
-    std::ignore = ::setfsgid(m_group);
-    setOwnGroups(m_groups);
+    std::ignore = ::setfsgid(m_previousGroup);
+    setThreadGroups(m_previousGroups);
 }
 
 } // namespace das

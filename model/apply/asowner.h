@@ -7,9 +7,9 @@
 
 namespace das {
 
-/// Root takes no step into a home, where each name may be a link that leads to files of others: as
-/// long as this lives, this thread reads and writes as the owner of the homes. Where they have
-/// several, that is the first but root, who then fails in those of others.
+/// If the current thread runs as root, makes it access files as the owner of the installation
+/// folders for the lifetime of the object. This keeps root's privileges out of folders that
+/// another user controls. If the owners differ, the first one other than root is used.
 class AsOwner {
 public:
     explicit AsOwner(const QStringList &homes);
@@ -17,14 +17,14 @@ public:
     Q_DISABLE_COPY_MOVE(AsOwner)
 
     /// Returns true if this thread is root and the system refused the switch, for example in a
-    /// container without CAP_SETUID. Nothing may be written into the homes then.
+    /// container without CAP_SETUID. Nothing may be written into the installation folders then.
     bool hasFailed() const { return m_hasFailed; }
 
 private:
     bool m_hasFailed = false;
-    bool m_isRoot = false; ///< and becomes root again
-    gid_t m_group = 0;
-    QList<gid_t> m_groups;
+    bool m_hasSwitched = false; ///< True if the destructor must switch back to root.
+    gid_t m_previousGroup = 0;
+    QList<gid_t> m_previousGroups;
 };
 
 } // namespace das

@@ -16,15 +16,15 @@ namespace das {
 
 namespace {
 
-constexpr QLatin1StringView kRestored{".restored"};
+constexpr QLatin1StringView kRestoredSuffix{".restored"};
 constexpr int kPrivateMode = 0600;
 
-QString hashFrom(const QString &field)
+QString parseHashField(const QString &field)
 {
     return field == u"-"_s ? QString() : field;
 }
 
-QByteArray fieldOf(const QString &hash)
+QByteArray formatHashField(const QString &hash)
 {
     return hash.isEmpty() ? "-" : hash.toLatin1();
 }
@@ -40,11 +40,11 @@ Result<QList<SavedFile>> readList(const QString &path)
         const QString before = lines[i].section(u' ', 0, 0);
         const QString after = lines[i].section(u' ', 1, 1);
         const QString name = lines[i].section(u' ', 2);
-        const bool leaves =
+        const bool isUnsafePath =
             name.isEmpty() || name.startsWith(u'/') || name.split(u'/').contains(u".."_s);
-        if (leaves || after.isEmpty())
+        if (isUnsafePath || after.isEmpty())
             return fail(Text::tr("is not a file list of a das-setup backup"), path, int(i) + 1);
-        files.append({hashFrom(before), hashFrom(after), name});
+        files.append({parseHashField(before), parseHashField(after), name});
     }
     if (files.isEmpty() && !QDir(QFileInfo(path).path() + u"/files"_s).isEmpty())
         return fail(Text::tr("is damaged: the list of saved files is empty"), path);
@@ -76,10 +76,10 @@ Result<BackupSet> readSet(const QString &home, const QString &name)
         return tl::unexpected(files.error());
     set.files = *files;
     const Result<QByteArray> open = readRegularFile(folder.filePath(u"open"_s));
-    set.state = name.endsWith(kRestored) ? BackupState::Restored
-                : open                   ? BackupState::Interrupted
-                                         : BackupState::Applied;
-    set.isGoingBack = open && !open->isEmpty();
+    set.state = name.endsWith(kRestoredSuffix) ? BackupState::Restored
+                : open                         ? BackupState::Interrupted
+                                               : BackupState::Applied;
+    set.isBeingRestored = open && !open->isEmpty();
     set.homes = readHomes(folder.filePath(u"run.json"_s));
     if (const Result<QByteArray> folders = readRegularFile(folder.filePath(u"folders"_s)))
         set.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
@@ -108,12 +108,12 @@ QString BackupSet::folder() const
     return backupFolder(home) + u'/' + (name.isEmpty() ? u"new"_s : name);
 }
 
-QString BackupSet::saved(const SavedFile &file) const
+QString BackupSet::savedCopyPath(const SavedFile &file) const
 {
     return folder() + u"/files/"_s + file.path;
 }
 
-QString BackupSet::written(const SavedFile &file) const
+QString BackupSet::writtenCopyPath(const SavedFile &file) const
 {
     return folder() + u"/written/"_s + file.path;
 }
@@ -123,7 +123,7 @@ QString backupFolder(const QString &home)
     return home + u"/das-setup-backup"_s;
 }
 
-QString ownerModel(const QString &home)
+QString ownerReferenceFile(const QString &home)
 {
     return home + u"/bin/version.txt"_s;
 }
@@ -190,17 +190,18 @@ Result<> closeSets(const QList<BackupSet> &sets)
     return syncSets(sets);
 }
 
-Result<> writeSetText(const BackupSet &set, const QString &name, const QByteArray &text)
+Result<> writeMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text)
 {
-    return writeFileLike(ownerModel(set.home), kPrivateMode, set.folder() + u'/' + name, text);
+    return writeFileLike(ownerReferenceFile(set.home), kPrivateMode, set.folder() + u'/' + name,
+                         text);
 }
 
-Result<> replaceSetText(const BackupSet &set, const QString &name, const QByteArray &text)
+Result<> replaceMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text)
 {
     const QString path = set.folder() + u'/' + name;
     const QString suffix = u".tmp"_s;
     return removeFile(path + suffix)
-        .and_then([&] { return writeSetText(set, name + suffix, text); })
+        .and_then([&] { return writeMetadataFile(set, name + suffix, text); })
         .and_then([&] { return syncSets({set}); })
         .and_then([&] { return renameFile(path + suffix, path); });
 }
@@ -211,7 +212,8 @@ Result<QByteArray> savedFilesList(const QList<SavedFile> &files)
     for (const SavedFile &file : files) {
         if (file.path.contains(u'\n'))
             return fail(Text::tr("the file name contains a line break; rename it"), file.path);
-        list += fieldOf(file.before) + ' ' + fieldOf(file.after) + ' ' + file.path.toUtf8() + '\n';
+        list += formatHashField(file.before) + ' ' + formatHashField(file.after) + ' ' +
+                file.path.toUtf8() + '\n';
     }
     return list;
 }

@@ -1,5 +1,13 @@
 #pragma once
 
+/// \file
+/// Reads and writes backups. Each deployment creates one in HOME/das-setup-backup/TIME-N/ of every
+/// installation folder that it changes. The scripts in a node bundle use the same layout, which is
+/// documented in resources/scripts/common.sh. This program adds two files:
+///     run.json      lists all installation folders of the deployment
+///     plan.dasplan  is the deployed plan
+/// It also writes "back" into the marker file `open` while it restores the backup.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -8,15 +16,11 @@
 
 namespace das {
 
-/// One write into one home: HOME/das-setup-backup/TIME-N/. The scripts of a bundle make and read
-/// the same folders; resources/scripts/common.sh says what lies in them. This program adds
-///     run.json      the homes of the run
-///     plan.dasplan  the plan it came from
-/// and puts a word into `open` where files are being put back.
+/// The record of one changed file in a backup.
 struct SavedFile {
-    QString before; ///< SHA-256; empty: there was no such file
-    QString after;  ///< the same; empty: it was removed
-    QString path;   ///< below the home
+    QString before; ///< The SHA-256 hash before the deployment. Empty if the file was created.
+    QString after;  ///< The SHA-256 hash after the deployment. Empty if the file was removed.
+    QString path;   ///< Relative to the installation folder.
 
     bool operator==(const SavedFile &) const = default;
 };
@@ -32,59 +36,70 @@ struct SavedLink {
 };
 
 enum class BackupState : quint8 {
-    Interrupted, ///< the run began to write, or to put back, and did not come to its end
+    Interrupted, ///< A deployment or restore started but did not finish.
     Applied,
     Restored,
 };
 
+/// The backup that one deployment created in one installation folder.
 struct BackupSet {
     QString home;
-    QString name; ///< "20261122T101500Z-101"; empty: it is being made, and means nothing yet
+    /// The folder name, such as "20261122T101500Z-101". Empty until the backup is complete.
+    QString name;
     BackupState state = BackupState::Applied;
-    bool isGoingBack = false; ///< where interrupted: it was being put back
-    QStringList homes;        ///< of the whole run; empty if unknown
+    /// True if the interrupted operation was a restore rather than a deployment.
+    bool isBeingRestored = false;
+    /// All installation folders of the same deployment. Empty if a script made the backup.
+    QStringList homes;
     QList<SavedFile> files;
-    QStringList folders; ///< made for new files, below the home, outer ones first
+    /// The folders created for new files, relative to the installation folder, parents first.
+    QStringList folders;
     SavedLink link;
 
+    /// Returns the path of the backup's folder.
     QString folder() const;
-    QString saved(const SavedFile &file) const;   ///< the file as it was
-    QString written(const SavedFile &file) const; ///< the file as it was written
+    /// Returns the path of the copy that has the content of `file` before the deployment.
+    QString savedCopyPath(const SavedFile &file) const;
+    /// Returns the path of the copy that has the deployed content of `file`.
+    QString writtenCopyPath(const SavedFile &file) const;
 };
 
-/// In the folder of a set: the plan that it came from.
-inline const QString kSetPlan = u"plan.dasplan"_s;
+/// The name of the file in a backup that contains the deployed plan.
+inline const QString kBackupPlanFileName = u"plan.dasplan"_s;
 
-/// The folder of a home's backups.
+/// Returns the folder that contains all backups of the installation folder `home`.
 QString backupFolder(const QString &home);
 
-/// The file that lends its owner to the files of the backup and to new files of the home: one that
-/// every pack has.
-QString ownerModel(const QString &home);
+/// Returns the path of bin/version.txt, which every product pack has. Backup metadata and new
+/// files get the owner of this file.
+QString ownerReferenceFile(const QString &home);
 
-/// The sets of a home, oldest first. It is an error if they cannot be read.
+/// Returns the backups of an installation folder, oldest first. Fails if one cannot be read.
 Result<QList<BackupSet>> backupSets(const QString &home);
 
-/// A name that sorts after those of all sets of these homes: the time in UTC, and a number.
+/// Returns a backup name, made of the UTC time and a counter, that sorts after all existing
+/// backups of `homes`.
 QString newSetName(const QStringList &homes);
 
-/// Gives the set its name, in one step. From then on whoever finds it open puts it back first.
+/// Atomically renames the backup's folder. Naming a new backup commits it: from then on, an
+/// interrupted deployment can be detected and restored. Fails if the folder cannot be renamed.
 Result<> renameSet(BackupSet &set, const QString &name);
 
-/// Waits until the sets are on the disk as they are now.
+/// Flushes the backups to disk. Fails if a file system reports an error.
 Result<> syncSets(const QList<BackupSet> &sets);
 
-/// Ends the run of these sets, on the disk: they count as applied.
+/// Marks the backups as applied by removing their `open` marker files, and flushes them to disk.
+/// Fails if either step fails.
 Result<> closeSets(const QList<BackupSet> &sets);
 
-/// Writes `name` into the folder of a set that is being made, readable to the owner of the home
-/// only.
-Result<> writeSetText(const BackupSet &set, const QString &name, const QByteArray &text);
+/// Creates the metadata file `name` in a backup, readable only by its owner. Fails if the file
+/// exists or cannot be written.
+Result<> writeMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text);
 
-/// The same into a set that has its name: a crash leaves the old text or the new one.
-Result<> replaceSetText(const BackupSet &set, const QString &name, const QByteArray &text);
+/// Atomically replaces a metadata file of a committed backup. Fails if it cannot be written.
+Result<> replaceMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text);
 
-/// The text of `list`. A path with a line break is an error.
+/// Returns the content of the backup's `list` file. Fails if a path contains a line break.
 Result<QByteArray> savedFilesList(const QList<SavedFile> &files);
 
 } // namespace das

@@ -10,7 +10,8 @@ namespace das {
 
 namespace {
 
-/// The home as it was before the first write; files that were edited since are as they are.
+/// Presents an installation folder as it was before the first deployment, by replacing the files
+/// in `written` with their original content.
 class StockView final : public PackSource {
 public:
     StockView(const PackSource &home, const QList<WrittenFile> &written)
@@ -48,18 +49,18 @@ private:
     const QList<WrittenFile> &m_written;
 };
 
-/// What the stock files become, as changes of the files that are there.
+/// Converts changes relative to the original files into changes relative to the current files.
 void rebase(NodeChanges &changes, const QList<WrittenFile> &written)
 {
     for (const WrittenFile &file : written) {
         auto change = std::ranges::find(changes.files, file.path, &FileChange::path);
-        if (change == changes.files.end()) // the plan does not ask for it any more
+        if (change == changes.files.end()) // The plan no longer changes this file.
             change = changes.files.insert(
                 change,
                 {file.path, {}, file.stock, file.stockMode, false, file.stock.contains('\0'), {}});
-        change->before = file.now;
+        change->before = file.current;
         change->isNew = !file.isThere;
-        if (change->after == file.now)
+        if (change->after == file.current)
             changes.files.erase(change);
     }
 }
@@ -91,15 +92,16 @@ Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const
     rebase(*changes, *written);
     if (written->isEmpty() || std::ranges::none_of(changes->files, hasSameLines))
         return changes;
-    // Members in another order are the same members: nothing asks for a change of what is there. A
-    // plan that cannot go over what an earlier one left needs all changes.
+    // Skip a change that only reorders lines, such as cluster members, if applying the plan to the
+    // current files would not change that file. If the plan cannot be applied to them, keep all.
     plan.setPack(home);
-    const Result<NodeChanges> asked = plan.changesFor(node);
-    if (!asked)
+    const Result<NodeChanges> directChanges = plan.changesFor(node);
+    if (!directChanges)
         return changes;
-    changes->files.removeIf([&asked](const FileChange &change) {
-        return hasSameLines(change) && std::ranges::find(asked->files, change.path,
-                                                         &FileChange::path) == asked->files.cend();
+    changes->files.removeIf([&directChanges](const FileChange &change) {
+        return hasSameLines(change) &&
+               std::ranges::find(directChanges->files, change.path, &FileChange::path) ==
+                   directChanges->files.cend();
     });
     return changes;
 }

@@ -4,11 +4,13 @@
 
 namespace das {
 
-/// What the plan makes of the home of `node`, read through `home`. What earlier writes left there
-/// and nobody edited since counts as the stock files, which das-setup-backup keeps: a changed plan
-/// gives what it gives a fresh home. Files that only the old plan needed become stock again or go
-/// (their `after` is empty), but for jars, which others may use by now.
-/// `plan` is left turned to no pack.
+/// Returns the changes that deploy the plan to the installation folder of `node`, which is read
+/// through `home`. Fails if the backups cannot be read or the changes cannot be computed.
+///
+/// Files that were deployed earlier and not edited since are computed from their originals in the
+/// backups, so the result matches a fresh installation. Files that only an earlier plan needed are
+/// reverted or removed (FileChange::after is empty). Added jars stay, as they may be in use.
+/// Call PackChanges::setPack() before using `plan` again.
 Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const PackSource &home);
 
 } // namespace das

@@ -20,37 +20,39 @@ namespace das {
 
 namespace {
 
-const QString kLock = u"/lock"_s;
+const QString kLockFolder = u"/lock"_s;
 
-/// Who works in a home has a file of this name in das-setup-backup/lock, as lock_home() of
-/// resources/scripts/common.sh makes it.
-QString entryOf(qint64 process)
+/// Returns "PID@HOST", the name of the file that a lock holder creates in das-setup-backup/lock.
+/// lock_home() in resources/scripts/common.sh uses the same format.
+QString lockEntryName(qint64 process)
 {
     return u"%1@%2"_s.arg(process).arg(QSysInfo::machineHostName());
 }
 
-/// Whether the owner of an entry may still be there; a process of another machine may.
-bool isAtWork(const QString &entry)
+/// Returns whether the process that created a lock entry may still be running. A process on
+/// another host is assumed to be running.
+bool mayStillBeRunning(const QString &entry)
 {
     const qint64 process = entry.section(u'@', 0, 0).toLongLong();
-    return entry != entryOf(process) || ::kill(pid_t(process), 0) == 0 || errno != ESRCH;
+    return entry != lockEntryName(process) || ::kill(pid_t(process), 0) == 0 || errno != ESRCH;
 }
 
-QStringList entriesOf(const QString &lock)
+QStringList lockEntries(const QString &lock)
 {
     return QDir(lock).entryList(QDir::Files | QDir::Hidden);
 }
 
-tl::unexpected<Error> busy(const QString &home, const QString &entry)
+tl::unexpected<Error> lockedError(const QString &home, const QString &entry)
 {
     return fail(
         Text::tr("another das-setup is deploying here (process %1 on %2); try again later. If that "
                  "process has ended, remove %3")
-            .arg(entry.section(u'@', 0, 0), entry.section(u'@', 1), backupFolder(home) + kLock),
+            .arg(entry.section(u'@', 0, 0), entry.section(u'@', 1),
+                 backupFolder(home) + kLockFolder),
         home);
 }
 
-/// A symbolic link would lead what is written elsewhere.
+/// Fails if the backup folder is or contains a symbolic link, which could redirect writes.
 Result<> checkLinks(const QString &backups)
 {
     QDirIterator files(backups, QDir::AllEntries | QDir::Hidden | QDir::System,
@@ -63,14 +65,14 @@ Result<> checkLinks(const QString &backups)
     return fail(Text::tr("must not be a symbolic link; remove it"), file.filePath());
 }
 
-/// Whether what is written into the home belongs to whom the home belongs to.
+/// Fails unless the newly created file `written` has the same owner as the installation folder.
 Result<> checkOwner(const QString &home, const QString &written)
 {
     const Result<std::optional<struct stat>> owner = statusOf(home);
-    const Result<std::optional<struct stat>> own = statusOf(written);
-    if (!owner || !own)
-        return tl::unexpected(owner ? own.error() : owner.error());
-    if (*owner && *own && (*owner)->st_uid == (*own)->st_uid)
+    const Result<std::optional<struct stat>> writtenStatus = statusOf(written);
+    if (!owner || !writtenStatus)
+        return tl::unexpected(owner ? writtenStatus.error() : owner.error());
+    if (*owner && *writtenStatus && (*owner)->st_uid == (*writtenStatus)->st_uid)
         return {};
     return fail(
         Text::tr("belongs to another user; deploy this node separately, as that user or as root"),
@@ -86,35 +88,35 @@ Result<HomeLock> HomeLock::take(const QString &home)
             Text::tr("root cannot switch to the owner of this folder; run das-setup as that user"),
             home);
     const QString backups = backupFolder(home);
-    if (const Result<> free = checkLinks(backups); !free)
-        return tl::unexpected(free.error());
-    const QString lock = backups + kLock;
-    for (const QString &entry : entriesOf(lock)) {
-        if (isAtWork(entry))
-            return busy(home, entry);
+    if (const Result<> checked = checkLinks(backups); !checked)
+        return tl::unexpected(checked.error());
+    const QString lock = backups + kLockFolder;
+    for (const QString &entry : lockEntries(lock)) {
+        if (mayStillBeRunning(entry))
+            return lockedError(home, entry);
         if (const Result<> removed = removeFile(lock + u'/' + entry); !removed)
             return tl::unexpected(removed.error());
     }
     QDir().rmdir(lock);
-    const QString own = entryOf(::getpid());
+    const QString ownEntry = lockEntryName(::getpid());
     Result<> done = makeFolders(lock, home, kPrivateFolderMode);
     if (done)
-        done = writeFileLike(ownerModel(home), 0600, lock + u'/' + own, {});
+        done = writeFileLike(ownerReferenceFile(home), 0600, lock + u'/' + ownEntry, {});
     if (done)
-        done = checkOwner(home, lock + u'/' + own);
+        done = checkOwner(home, lock + u'/' + ownEntry);
     if (!done) {
         // An entry that stays is removed by the next run, once this process has ended.
-        std::ignore = removeFile(lock + u'/' + own);
+        std::ignore = removeFile(lock + u'/' + ownEntry);
         QDir().rmdir(lock);
-        QDir().rmdir(backups); // whoever may write here would not get in
+        QDir().rmdir(backups); // A leftover private folder could lock out the rightful owner.
         return tl::unexpected(done.error());
     }
-    // Of two that come at once, at least one sees the other here.
-    for (const QString &entry : entriesOf(lock)) {
-        if (entry == own)
+    // Check again: if two processes lock at the same time, at least one finds the other's entry.
+    for (const QString &entry : lockEntries(lock)) {
+        if (entry == ownEntry)
             continue;
-        std::ignore = removeFile(lock + u'/' + own); // as above
-        return busy(home, entry);
+        std::ignore = removeFile(lock + u'/' + ownEntry); // A later run removes a leftover entry.
+        return lockedError(home, entry);
     }
     return HomeLock(home);
 }
@@ -134,9 +136,9 @@ HomeLock::~HomeLock()
     BackupSet unnamed;
     unnamed.home = m_home;
     QDir(unnamed.folder()).removeRecursively();
-    QDir lock(backupFolder(m_home) + kLock);
+    QDir lock(backupFolder(m_home) + kLockFolder);
     if (!lock.removeRecursively())
-        lock.removeRecursively(); // one that stays would keep everybody out
+        lock.removeRecursively(); // Retry, because a leftover lock would block other deployments.
     QDir().rmdir(backupFolder(m_home));
 }
 

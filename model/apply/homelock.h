@@ -4,11 +4,13 @@
 
 namespace das {
 
-/// Holds a home against every other das-setup, apply.sh and rollback.sh as long as it lives. One
-/// that a process left behind when it died counts for nothing. A backup set that
-/// has no name in the end goes with it.
+/// Locks an installation folder against other das-setup, apply.sh and rollback.sh processes for the
+/// lifetime of the object. The lock of a dead process is ignored. Releasing the lock also deletes
+/// an uncommitted backup.
 class HomeLock {
 public:
+    /// Acquires the lock. Fails if another process holds it, if the backup folder contains a
+    /// symbolic link, or if this process cannot write as the owner of `home`.
     static Result<HomeLock> take(const QString &home);
     HomeLock(HomeLock &&other) noexcept;
     HomeLock &operator=(HomeLock &&other) noexcept;
@@ -16,7 +18,7 @@ public:
 
 private:
     explicit HomeLock(QString home) : m_home(std::move(home)) {}
-    QString m_home; ///< empty: nothing is held
+    QString m_home; ///< The locked folder. Empty after the object was moved from.
 };
 
 } // namespace das

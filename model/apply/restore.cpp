@@ -14,25 +14,26 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kSameRunSeconds = 15 * 60;
+constexpr qint64 kSameDeploymentSeconds = 15 * 60;
 
-QDateTime timeOf(const QString &name)
+QDateTime backupTime(const QString &name)
 {
     QDateTime time = QDateTime::fromString(name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmss'Z'"_s);
     time.setTimeSpec(Qt::UTC);
     return time.toLocalTime();
 }
 
-/// Whether both are of one run of the scripts, which know one home only.
-bool isSameRun(const LocalDeployment &deployment, const BackupSet &set)
+/// Returns whether `set` belongs to `deployment`. Backups made by apply.sh do not record the other
+/// folders, so they are grouped by time.
+bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &set)
 {
     const QList<BackupSet> &sets = deployment.sets;
     if (set.name == sets.first().name)
         return true;
-    const auto isOfScripts = [](const BackupSet &one) { return one.homes.isEmpty(); };
-    return isOfScripts(set) && std::ranges::all_of(sets, isOfScripts) &&
+    const auto isFromScript = [](const BackupSet &backup) { return backup.homes.isEmpty(); };
+    return isFromScript(set) && std::ranges::all_of(sets, isFromScript) &&
            std::ranges::find(sets, set.home, &BackupSet::home) == sets.cend() &&
-           deployment.time.secsTo(timeOf(set.name)) < kSameRunSeconds;
+           deployment.time.secsTo(backupTime(set.name)) < kSameDeploymentSeconds;
 }
 
 } // namespace
@@ -51,8 +52,8 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes)
     }
     LocalDeployment last;
     for (const BackupSet &set : std::as_const(setsByName)) {
-        if (last.sets.isEmpty() || !isSameRun(last, set))
-            last = {timeOf(set.name), {}};
+        if (last.sets.isEmpty() || !belongsToDeployment(last, set))
+            last = {backupTime(set.name), {}};
         last.sets.append(set);
     }
     return last;
@@ -63,11 +64,14 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &set)
     const AsOwner owner({set.home});
     QList<RestoredFile> files;
     for (const SavedFile &file : set.files) {
-        const Result<QString> now = targetOf(set.home, file.path).and_then(hashOfFile);
-        if (!now)
-            return tl::unexpected(now.error());
-        if (*now != file.before)
-            files.append({{*now, file.before, file.path}, set.saved(file), *now != file.after});
+        const Result<QString> currentHash =
+            resolveTargetPath(set.home, file.path).and_then(hashOfFile);
+        if (!currentHash)
+            return tl::unexpected(currentHash.error());
+        if (*currentHash != file.before)
+            files.append({{*currentHash, file.before, file.path},
+                          set.savedCopyPath(file),
+                          *currentHash != file.after});
     }
     return files;
 }

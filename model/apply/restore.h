@@ -21,9 +21,12 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.
 struct RestoredFile {
-    SavedFile file;        ///< `before`: as it is; `after`: as it was then
-    QString copy;          ///< of the file as it was then; empty: there was none
-    bool isEdited = false; ///< since the last write, by somebody else
+    /// `before` is the hash of the current file, and `after` is its hash once it is restored.
+    SavedFile file;
+    /// The path of the backup copy to restore. It does not exist if restoring removes the file.
+    QString copy;
+    /// True if the file was edited after the deployment.
+    bool isEdited = false;
 
     bool operator==(const RestoredFile &) const = default;
 };
@@ -31,7 +34,8 @@ struct RestoredFile {
 /// Returns the files that differ from their copies in `set`. Fails if a file cannot be read.
 Result<QList<RestoredFile>> filesToRestore(const BackupSet &set);
 
-/// The same of one file with its bytes, to be shown.
+/// Returns the current and the restored content of `file` for a preview. Fails if either cannot be
+/// read.
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file);
 
 /// Restores `sets` with restoreHomes(), and returns the folders that were restored.

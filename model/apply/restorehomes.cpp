@@ -19,25 +19,25 @@ namespace das {
 
 namespace {
 
-/// The bytes of a file whose SHA-256 is not empty.
-Result<QByteArray> bytesIf(const QString &hash, const QString &path)
+/// Reads the file at `path`. Returns no bytes if `hash` is empty, which marks a missing file.
+Result<QByteArray> readIfPresent(const QString &hash, const QString &path)
 {
     return hash.isEmpty() ? QByteArray() : readRegularFile(path);
 }
 
-/// The files of a set that are neither as they were nor as they were written.
+/// Returns the files of a backup that match neither their saved nor their deployed version.
 Result<QList<EditedFile>> editedFiles(const BackupSet &set)
 {
     QList<EditedFile> edited;
     for (const SavedFile &file : set.files) {
-        const Result<QString> target = targetOf(set.home, file.path);
+        const Result<QString> target = resolveTargetPath(set.home, file.path);
         const Result<QString> hash = target ? hashOfFile(*target) : target;
         if (!hash)
             return tl::unexpected(hash.error());
         if (*hash == file.before || *hash == file.after)
             continue;
-        const Result<QByteArray> now = bytesIf(*hash, *target);
-        const Result<QByteArray> saved = bytesIf(file.before, set.saved(file));
+        const Result<QByteArray> now = readIfPresent(*hash, *target);
+        const Result<QByteArray> saved = readIfPresent(file.before, set.savedCopyPath(file));
         if (!now || !saved)
             return tl::unexpected(now ? saved.error() : now.error());
         edited.append({set.home, file.path, *now, *saved});
@@ -45,20 +45,20 @@ Result<QList<EditedFile>> editedFiles(const BackupSet &set)
     return edited;
 }
 
-/// What is there now becomes what was written: it can come back should the rest fail, and what
-/// somebody edited is kept.
-Result<> keepPresent(BackupSet &set)
+/// Records the current files as the backup's written version. This preserves manual edits and
+/// makes it possible to roll back a failed restore.
+Result<> saveCurrentFiles(BackupSet &set)
 {
     for (SavedFile &file : set.files) {
-        const Result<QString> target = targetOf(set.home, file.path);
+        const Result<QString> target = resolveTargetPath(set.home, file.path);
         const Result<QString> now = target ? hashOfFile(*target) : target;
-        const Result<QString> kept = hashOfFile(set.written(file));
+        const Result<QString> kept = hashOfFile(set.writtenCopyPath(file));
         if (!now || !kept)
             return tl::unexpected(now ? kept.error() : now.error());
         file.after = *now;
         if (now->isEmpty() || *now == file.before || *now == *kept)
             continue;
-        const QString copy = set.written(file);
+        const QString copy = set.writtenCopyPath(file);
         const QString staged = copy + u".tmp"_s;
         const Result<> made = makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
         const Result<> removed = made ? removeFile(staged) : made;
@@ -67,25 +67,25 @@ Result<> keepPresent(BackupSet &set)
             return renamed;
     }
     const Result<QByteArray> list = savedFilesList(set.files);
-    return list ? replaceSetText(set, u"list"_s, *list) : tl::unexpected(list.error());
+    return list ? replaceMetadataFile(set, u"list"_s, *list) : tl::unexpected(list.error());
 }
 
-/// Puts the files of all sets back; on failure something may be half done.
-Result<> goBack(QList<BackupSet> &sets)
+/// Restores the files of all backups. After a failure, some files may already be restored.
+Result<> restoreFiles(QList<BackupSet> &sets)
 {
     for (BackupSet &set : sets) {
-        if (const Result<> kept = keepPresent(set); !kept)
+        if (const Result<> kept = saveCurrentFiles(set); !kept)
             return kept;
     }
     for (const BackupSet &set : std::as_const(sets)) {
-        if (const Result<> opened = replaceSetText(set, u"open"_s, "back\n"); !opened)
+        if (const Result<> opened = replaceMetadataFile(set, u"open"_s, "back\n"); !opened)
             return opened;
     }
     return switchFiles(sets, FileVersion::Saved);
 }
 
-/// Leaves the homes as they were before goBack() failed.
-Result<> stay(const QList<BackupSet> &sets)
+/// Returns the installation folders to their state before restoreFiles() failed.
+Result<> revertFailedRestore(const QList<BackupSet> &sets)
 {
     return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
 }
@@ -97,9 +97,9 @@ bool isInterrupted(const BackupSet &set)
 
 Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
 {
-    if (const Result<> back = goBack(sets); !back) {
-        Error error = back.error();
-        if (std::ranges::any_of(sets, isInterrupted) || !stay(sets))
+    if (const Result<> switched = restoreFiles(sets); !switched) {
+        Error error = switched.error();
+        if (std::ranges::any_of(sets, isInterrupted) || !revertFailedRestore(sets))
             error.message += Text::tr("; fix the cause, then run das-setup restore again");
         return tl::unexpected(error);
     }
@@ -116,7 +116,7 @@ Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
     return syncSets(sets).map([&homes] { return homes; });
 }
 
-/// The newest set of a home that stands; nothing where there is none.
+/// Returns the newest backup of `home` that has not been restored, if there is one.
 Result<std::optional<BackupSet>> newestSet(const QString &home)
 {
     Result<QList<BackupSet>> sets = backupSets(home);
@@ -126,24 +126,24 @@ Result<std::optional<BackupSet>> newestSet(const QString &home)
     return sets->isEmpty() ? std::nullopt : std::optional(sets->last());
 }
 
-std::optional<BackupSet> setOfRun(const QString &home, const QString &name)
+std::optional<BackupSet> newestSetIfNamed(const QString &home, const QString &name)
 {
     const Result<std::optional<BackupSet>> newest = newestSet(home);
     return newest && *newest && (*newest)->name == name ? *newest : std::nullopt;
 }
 
-/// Whether a set that looks interrupted belongs to a run whose files are all in their places: the
-/// first set is closed only then.
+/// Returns whether the deployment of an interrupted backup had already written all its files. That
+/// is the case if another of its backups is closed, because closing starts after the last file.
 bool isComplete(const BackupSet &set)
 {
-    return !set.isGoingBack && std::ranges::any_of(set.homes, [&set](const QString &home) {
-        const std::optional<BackupSet> other = setOfRun(home, set.name);
+    return !set.isBeingRestored && std::ranges::any_of(set.homes, [&set](const QString &home) {
+        const std::optional<BackupSet> other = newestSetIfNamed(home, set.name);
         return other && other->state == BackupState::Applied;
     });
 }
 
-/// The sets to put back: the newest of each home, or else the interrupted ones and the others of
-/// their runs.
+/// Locks the folders and returns the newest backup of each. If any of these is interrupted, returns
+/// only the backups of the interrupted deployments, including those in folders outside `homes`.
 Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<HomeLock> &locks)
 {
     QList<BackupSet> sets;
@@ -157,10 +157,10 @@ Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<Hom
         if (seen.contains(*home))
             continue;
         seen.insert(*home);
-        // Locking writes: what nobody wrote into is left alone.
-        if (const Result<std::optional<BackupSet>> any = newestSet(*home); !any)
-            return tl::unexpected(any.error());
-        else if (!any->has_value())
+        // Skip folders without a backup before locking, because locking writes into the folder.
+        if (const Result<std::optional<BackupSet>> existing = newestSet(*home); !existing)
+            return tl::unexpected(existing.error());
+        else if (!existing->has_value())
             continue;
         Result<HomeLock> lock = HomeLock::take(*home);
         if (!lock)
@@ -170,15 +170,15 @@ Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<Hom
         if (!newest)
             return tl::unexpected(newest.error());
         if (!newest->has_value())
-            continue; // somebody else was quicker
+            continue; // Another process restored the backup before the lock was acquired.
         const BackupSet &set = **newest;
         sets.append(set);
         if (!isInterrupted(set))
             continue;
         interrupted.insert(set.name);
         for (const QString &other : isComplete(set) ? QStringList() : set.homes) {
-            const std::optional<BackupSet> same = setOfRun(other, set.name);
-            if (same && isInterrupted(*same))
+            const std::optional<BackupSet> sibling = newestSetIfNamed(other, set.name);
+            if (sibling && isInterrupted(*sibling))
                 waiting.append(other);
         }
     }
@@ -192,7 +192,7 @@ Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<Hom
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited)
 {
     const AsOwner owner(homes);
-    std::vector<HomeLock> locks; // which goes before the owner does
+    std::vector<HomeLock> locks; // Declared after `owner`, so the locks are released first.
     const Result<QList<BackupSet>> sets = setsToRestore(homes, locks);
     if (!sets)
         return tl::unexpected(sets.error());

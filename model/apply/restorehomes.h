@@ -1,50 +1,55 @@
 #pragma once
 
+/// \file
+/// Restores installation folders on this computer from their backups, and recovers from interrupted
+/// deployments. The command line and the wizard's deploy page use these functions.
+
 #include "apply/backupset.h"
 #include "support/result.h"
 
 namespace das {
 
-/// A file that somebody edited after it was written.
+/// A file that was edited after it was deployed.
 struct EditedFile {
     QString home;
-    QString path;     ///< below the home
-    QByteArray now;   ///< empty where it was removed
-    QByteArray saved; ///< what restoring would put there; empty where the file would go
+    QString path;       ///< Relative to the installation folder.
+    QByteArray current; ///< The current content. Empty if the file was removed.
+    QByteArray saved;   ///< The content to restore. Empty if restoring removes the file.
 };
 
 struct RestoredHome {
     QString home;
-    QString backup;    ///< the folder of the set, by its name from now on
-    QStringList files; ///< below the home
+    QString backup;    ///< The path of the backup, which now ends in ".restored".
+    QStringList files; ///< The restored files, relative to the installation folder.
     bool wasInterrupted = false;
 };
 
 struct RestoreOutcome {
-    QList<EditedFile> edited;  ///< not empty: nothing was touched
-    QList<RestoredHome> homes; ///< without those that had nothing to restore
+    QList<EditedFile> edited;  ///< The edited files that prevented the restore, if any.
+    QList<RestoredHome> homes; ///< The folders that were restored.
 };
 
-/// What to do with files that were edited since.
+/// Selects how a restore treats files that were edited after the deployment.
 enum class EditedFiles : quint8 {
     Refuse,
-    Replace, ///< and keep the edited ones in the set, as what was written
+    Replace, ///< Overwrite them, but keep the edited content in the backup.
 };
 
-/// Puts back what the newest run that is not restored yet replaced, in all of the homes or in none:
-/// bytes, mode, owner and times. Where a run was interrupted in one of them, only that one is
-/// undone, in all of its homes, named here or not.
+/// Restores the newest unrestored backup in all of `homes` or in none, including file modes, owners
+/// and timestamps. If a deployment was interrupted, only that deployment is undone, in all of its
+/// folders, even those not in `homes`. Fails if a folder is locked or a file operation fails.
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited);
 
-/// Removes the backups that were restored: they still hold passwords, and nothing needs them. The
-/// others are the way back. Returns the folders that went.
+/// Deletes the backups that were already restored, because they still contain passwords, and
+/// returns their paths. Fails if a folder is locked or a backup cannot be read or deleted.
 Result<QStringList> removeRestoredBackups(const QStringList &homes);
 
-/// Ends what an interrupted run left in these homes: completed where its files were all in place,
-/// else undone in all of its homes, which are returned.
+/// Resolves interrupted deployments in `homes`. One that had written all its files is marked as
+/// applied, and any other is undone. Returns the restored folders. Fails if a file was edited since
+/// or restoring fails.
 Result<QStringList> recoverHomes(const QStringList &homes);
 
-/// The homes among these that an interrupted run left behind.
+/// Returns the folders in `homes` that have an interrupted backup. Fails if a backup is unreadable.
 Result<QStringList> interruptedHomes(const QStringList &homes);
 
 } // namespace das

@@ -14,44 +14,46 @@ namespace {
 
 constexpr int kFolderMode = 0755;
 
-/// A file on its way into its place.
-struct Move {
-    QString target; ///< without symbolic links
-    QString staged; ///< the copy beside it; empty: the file goes
-    std::optional<struct stat> seen;
+/// A pending replacement or removal of one file in an installation folder.
+struct PendingMove {
+    QString target; ///< The path of the file, with symbolic links resolved.
+    QString staged; ///< The temporary copy next to `target`. Empty if the file is to be removed.
+    std::optional<struct stat> statusWhenStaged; ///< Used to detect concurrent edits of `target`.
 };
 
-/// The name under which a copy waits beside its place. No file the product looks for ends so
+/// Returns the path of the temporary copy for `target`. The product loads no file with this suffix
 /// (facts: files, datasource files).
 QString stagedPath(const QString &target)
 {
     return target + u".das-setup-new"_s;
 }
 
-tl::unexpected<Error> editedMeanwhile(const QString &path)
+tl::unexpected<Error> concurrentEditError(const QString &path)
 {
     return fail(Text::tr("was edited after the changes were computed; review them again"), path);
 }
 
-/// Copies one file of the set beside its place, unless it is there already.
-Result<> stage(const BackupSet &set, const SavedFile &file, FileVersion version, QList<Move> &moves)
+/// Copies the requested version of `file` next to its target and appends the move to `moves`. Does
+/// nothing if the target already has that content.
+Result<> stage(const BackupSet &set, const SavedFile &file, FileVersion version,
+               QList<PendingMove> &moves)
 {
     const bool isWritten = version == FileVersion::Written;
-    const QString &wanted = isWritten ? file.after : file.before;
-    const Result<QString> target = targetOf(set.home, file.path);
+    const QString &wantedHash = isWritten ? file.after : file.before;
+    const Result<QString> target = resolveTargetPath(set.home, file.path);
     if (!target)
         return tl::unexpected(target.error());
-    const Result<std::optional<struct stat>> seen = statusOf(*target);
+    const Result<std::optional<struct stat>> statusWhenStaged = statusOf(*target);
     const Result<QString> now = hashOfFile(*target);
-    if (!seen || !now)
-        return tl::unexpected(seen ? now.error() : seen.error());
-    if (*now == wanted)
+    if (!statusWhenStaged || !now)
+        return tl::unexpected(statusWhenStaged ? now.error() : statusWhenStaged.error());
+    if (*now == wantedHash)
         return {};
     if (*now != (isWritten ? file.before : file.after))
-        return isWritten ? editedMeanwhile(*target) : Result<>();
-    Move move{*target, {}, *seen};
-    if (!wanted.isEmpty()) {
-        const QString copy = isWritten ? set.written(file) : set.saved(file);
+        return isWritten ? concurrentEditError(*target) : Result<>();
+    PendingMove move{*target, {}, *statusWhenStaged};
+    if (!wantedHash.isEmpty()) {
+        const QString copy = isWritten ? set.writtenCopyPath(file) : set.savedCopyPath(file);
         move.staged = stagedPath(*target);
         const Result<> made = makeFolders(QFileInfo(*target).path(), set.home, kFolderMode);
         if (!made)
@@ -59,7 +61,7 @@ Result<> stage(const BackupSet &set, const SavedFile &file, FileVersion version,
         if (const Result<> copied = copyFile(copy, move.staged); !copied)
             return copied;
         const Result<QString> hash = hashOfFile(move.staged);
-        if (!hash || *hash != wanted)
+        if (!hash || *hash != wantedHash)
             return hash ? fail(Text::tr("is damaged; nothing was changed"), copy)
                         : tl::unexpected(hash.error());
     }
@@ -67,26 +69,27 @@ Result<> stage(const BackupSet &set, const SavedFile &file, FileVersion version,
     return {};
 }
 
-/// Whether nobody wrote to the file since it was staged.
-Result<> checkStill(const Move &move)
+/// Fails if the target file was modified after the move was staged.
+Result<> checkUnmodified(const PendingMove &move)
 {
     const Result<std::optional<struct stat>> now = statusOf(move.target);
     if (!now)
         return tl::unexpected(now.error());
-    const auto isSame = [](const struct stat &one, const struct stat &other) {
-        return one.st_ino == other.st_ino && one.st_size == other.st_size &&
-               one.st_mtim.tv_sec == other.st_mtim.tv_sec &&
-               one.st_mtim.tv_nsec == other.st_mtim.tv_nsec;
+    const auto isSame = [](const struct stat &left, const struct stat &right) {
+        return left.st_ino == right.st_ino && left.st_size == right.st_size &&
+               left.st_mtim.tv_sec == right.st_mtim.tv_sec &&
+               left.st_mtim.tv_nsec == right.st_mtim.tv_nsec;
     };
-    if (now->has_value() != move.seen.has_value() || (move.seen && !isSame(**now, *move.seen)))
-        return editedMeanwhile(move.target);
+    if (now->has_value() != move.statusWhenStaged.has_value() ||
+        (move.statusWhenStaged && !isSame(**now, *move.statusWhenStaged)))
+        return concurrentEditError(move.target);
     return {};
 }
 
-Result<> place(const Move &move)
+Result<> commitMove(const PendingMove &move)
 {
-    if (const Result<> still = checkStill(move); !still)
-        return still;
+    if (const Result<> unmodified = checkUnmodified(move); !unmodified)
+        return unmodified;
     return move.staged.isEmpty() ? removeFile(move.target) : renameFile(move.staged, move.target);
 }
 
@@ -94,7 +97,7 @@ Result<> removeStaged(const QList<BackupSet> &sets)
 {
     for (const BackupSet &set : sets) {
         for (const SavedFile &file : set.files) {
-            const Result<QString> target = targetOf(set.home, file.path);
+            const Result<QString> target = resolveTargetPath(set.home, file.path);
             if (!target)
                 return tl::unexpected(target.error());
             if (const Result<> removed = removeFile(stagedPath(*target)); !removed)
@@ -104,7 +107,7 @@ Result<> removeStaged(const QList<BackupSet> &sets)
     return {};
 }
 
-/// The folders that were made for new files, as far as they are empty.
+/// Removes the folders that the deployment created for new files, if they are empty.
 void removeFolders(const BackupSet &set)
 {
     for (auto folder = set.folders.crbegin(); folder != set.folders.crend(); ++folder)
@@ -138,26 +141,26 @@ Result<> turnLink(const BackupSet &set, FileVersion version)
 
 Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
 {
-    // Whoever finds a copy beside its place finds the set that tells of it.
+    // Flush the backups first, so that every staged file left by a crash is listed in a backup.
     if (const Result<> ready = syncSets(sets).and_then([&sets] { return removeStaged(sets); });
         !ready)
         return ready;
-    QList<Move> moves;
+    QList<PendingMove> moves;
     QStringList folders;
     for (const BackupSet &set : sets) {
-        folders.append(set.home); // those below it may go
+        folders.append(set.home); // Its subfolders may be removed before the final flush.
         for (const SavedFile &file : set.files) {
             if (const Result<> staged = stage(set, file, version, moves); !staged)
                 return staged;
         }
     }
-    for (const Move &move : std::as_const(moves))
+    for (const PendingMove &move : std::as_const(moves))
         folders.append(QFileInfo(move.target).path());
     folders.removeDuplicates();
     if (const Result<> synced = syncFileSystems(folders); !synced)
         return synced;
-    for (const Move &move : std::as_const(moves)) {
-        if (const Result<> placed = place(move); !placed)
+    for (const PendingMove &move : std::as_const(moves)) {
+        if (const Result<> placed = commitMove(move); !placed)
             return placed;
     }
     for (const BackupSet &set : sets) {
@@ -169,10 +172,10 @@ Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
     return syncFileSystems(folders);
 }
 
-Result<QString> targetOf(const QString &home, const QString &path)
+Result<QString> resolveTargetPath(const QString &home, const QString &path)
 {
-    const QString whole = home + u'/' + path;
-    return QFileInfo(QFileInfo(whole).path()).isDir() ? realPathOf(whole) : whole;
+    const QString fullPath = home + u'/' + path;
+    return QFileInfo(QFileInfo(fullPath).path()).isDir() ? realPathOf(fullPath) : fullPath;
 }
 
 Result<QString> hashOfFile(const QString &path)

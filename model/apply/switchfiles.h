@@ -5,20 +5,22 @@
 
 namespace das {
 
-/// The two copies that a backup set keeps of each file.
+/// The two versions of a file in a backup: before the deployment (Saved) and after it (Written).
 enum class FileVersion : quint8 { Saved, Written };
 
-/// Puts the files of the sets into their homes, as they were or as they were written: the one way
-/// in which a home changes. Every file is copied beside its place, compared with its SHA-256 and on
-/// the disk before the first one is moved. On failure some may be moved; turning to the other
-/// version takes them back. A file that is on neither version was edited a moment ago: it is an
-/// error to write it, and stays as it is where the others go back.
+/// Copies one version of the backups' files into their installation folders. Both deploying and
+/// restoring change files only through this function.
+///
+/// All files are staged, verified by SHA-256 and flushed to disk before the first one is renamed.
+/// After a failure, some may be in place; switching to the other version reverts them. A file that
+/// matches neither version is an error for FileVersion::Written and is skipped for Saved.
 Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version);
 
-/// The file of the home, where its symbolic links lead.
-Result<QString> targetOf(const QString &home, const QString &path);
+/// Returns the full path of `path` in `home`, with symbolic links resolved if its folder exists.
+/// Fails if they cannot be resolved.
+Result<QString> resolveTargetPath(const QString &home, const QString &path);
 
-/// The SHA-256 of a file; empty where there is none.
+/// Returns the SHA-256 hash of a file, or an empty string if it is missing. Fails if unreadable.
 Result<QString> hashOfFile(const QString &path);
 
 } // namespace das

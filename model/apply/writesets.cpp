@@ -46,7 +46,7 @@ QByteArray runJson(const QStringList &homes)
         .toJson();
 }
 
-/// The folders below the home that new files need and that are not there, outer ones first.
+/// Returns the folders that must be created for new files, as relative paths with parents first.
 QStringList missingFolders(const BackupSet &set)
 {
     QSet<QString> missing;
@@ -60,9 +60,10 @@ QStringList missingFolders(const BackupSet &set)
     return folders;
 }
 
-Result<> makeSet(BackupSet &set, qsizetype index, const QList<SetText> &texts, const FillSet &fill)
+Result<> makeSet(BackupSet &set, qsizetype index, const QList<MetadataFile> &metadata,
+                 const BackupFiller &fill)
 {
-    QDir(set.folder()).removeRecursively(); // of a run that was killed here
+    QDir(set.folder()).removeRecursively(); // Remove the leftovers of a killed deployment.
     const Result<> made = makeFolders(set.folder(), set.home, kPrivateFolderMode);
     if (const Result<> filled = made ? fill(set, index) : made; !filled)
         return filled;
@@ -71,36 +72,37 @@ Result<> makeSet(BackupSet &set, qsizetype index, const QList<SetText> &texts, c
     if (!list)
         return tl::unexpected(list.error());
     for (const auto &[name, bytes] :
-         texts + QList<SetText>{{u"folders"_s, set.folders.join(u'\n').toUtf8()},
-                                {u"open"_s, {}},
-                                {u"list"_s, *list}}) {
-        if (const Result<> written = writeSetText(set, name, bytes); !written)
+         metadata + QList<MetadataFile>{{u"folders"_s, set.folders.join(u'\n').toUtf8()},
+                                        {u"open"_s, {}},
+                                        {u"list"_s, *list}}) {
+        if (const Result<> written = writeMetadataFile(set, name, bytes); !written)
             return written;
     }
     return {};
 }
 
-/// Does the work on homes that are locked; on failure something may be half done.
-Result<> write(QList<BackupSet> &sets, const QStringList &homes, const QList<SetText> &texts,
-               const FillSet &fill)
+/// Creates the backups and deploys their files. The folders must be locked. After a failure, some
+/// files may already be replaced.
+Result<> backUpAndDeploy(QList<BackupSet> &sets, const QStringList &homes,
+                         const QList<MetadataFile> &metadata, const BackupFiller &fill)
 {
     for (qsizetype i = 0; i < sets.size(); ++i) {
-        if (const Result<> made = makeSet(sets[i], i, texts, fill); !made)
+        if (const Result<> made = makeSet(sets[i], i, metadata, fill); !made)
             return made;
     }
-    if (const Result<> whole = syncSets(sets); !whole)
-        return whole;
+    if (const Result<> synced = syncSets(sets); !synced)
+        return synced;
     const QString name = newSetName(homes);
     for (BackupSet &set : sets) {
         if (const Result<> named = renameSet(set, name); !named)
             return named;
     }
-    // One closed set says for all homes of the run that every file is in its place.
+    // Close the backups last: one closed backup proves that all folders have all their files.
     return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
 }
 
-/// Puts back what a failed run did; adds to its error what could not be put back.
-Error undo(QList<BackupSet> &sets, Error error)
+/// Restores the files after a failed deployment. Returns `error`, extended if restoring fails too.
+Error rollBackDeployment(QList<BackupSet> &sets, Error error)
 {
     if (const Result<> undone = switchFiles(sets, FileVersion::Saved); !undone) {
         error.message +=
@@ -120,8 +122,8 @@ Error undo(QList<BackupSet> &sets, Error error)
 
 } // namespace
 
-Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<SetText> &texts,
-                                   const FillSet &fill)
+Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<MetadataFile> &metadata,
+                                   const BackupFiller &fill)
 {
     const Result<std::vector<HomeLock>> locks = lockAll(homes);
     if (!locks)
@@ -129,16 +131,16 @@ Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<SetText
     QList<BackupSet> sets(homes.size());
     for (qsizetype i = 0; i < sets.size(); ++i)
         sets[i].home = homes[i];
-    if (const Result<> written =
-            write(sets, homes, QList<SetText>{{u"run.json"_s, runJson(homes)}} + texts, fill);
+    if (const Result<> written = backUpAndDeploy(
+            sets, homes, QList<MetadataFile>{{u"run.json"_s, runJson(homes)}} + metadata, fill);
         !written)
-        return tl::unexpected(undo(sets, written.error()));
+        return tl::unexpected(rollBackDeployment(sets, written.error()));
     return sets;
 }
 
 Result<> makeCopyFolders(const BackupSet &set, const SavedFile &file)
 {
-    for (const QString &copy : {set.saved(file), set.written(file)}) {
+    for (const QString &copy : {set.savedCopyPath(file), set.writtenCopyPath(file)}) {
         const Result<> made = makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
         if (!made)
             return made;

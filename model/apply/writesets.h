@@ -6,23 +6,23 @@
 
 namespace das {
 
-/// Makes both copies of each file of a set, saved and written, and names the files in it. `index`:
-/// of its home.
-using FillSet = std::function<Result<>(BackupSet &set, qsizetype index)>;
+/// A callback that stores the saved and the written copy of each file in `set` and lists them in
+/// BackupSet::files. `index` is the position of the installation folder in `homes`.
+using BackupFiller = std::function<Result<>(BackupSet &set, qsizetype index)>;
 
 /// A metadata file that is stored in every backup of one deployment.
-struct SetText {
+struct MetadataFile {
     QString fileName;
     QByteArray content;
 };
 
-/// One write into all of these homes, without symbolic links, or into none: fills a backup set in
-/// each, then puts what is written there in place. A failure puts all back. Refuses homes that an
-/// interrupted run left half written, or that another run is writing.
-Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<SetText> &texts,
-                                   const FillSet &fill);
+/// Creates a backup in each of `homes` with `fill`, and then deploys the written copies to all
+/// folders or to none. The paths must have their symbolic links resolved. Fails if a folder is
+/// locked, has an interrupted deployment or cannot be written.
+Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<MetadataFile> &metadata,
+                                   const BackupFiller &fill);
 
-/// Makes the folders for the saved and the written copy of a file.
+/// Creates the parent folders for both backup copies of `file`. Fails if one cannot be created.
 Result<> makeCopyFolders(const BackupSet &set, const SavedFile &file);
 
 } // namespace das

@@ -8,22 +8,26 @@
 
 namespace das {
 
-/// The three sides of a file that was written into a home.
+/// The original, deployed and current content of a file in an installation folder.
 struct WrittenFile {
-    QString path; ///< below the home
-    /// Before the first run that is not restored, or as somebody edited it between two runs; empty
-    /// where it was not there.
+    /// The path relative to the installation folder.
+    QString path;
+    /// The content before the first deployment that is still applied or, if the file was edited
+    /// between two deployments, the edited content. Empty if the file did not exist.
     QByteArray stock;
-    int stockMode = 0644;  ///< Unix permission bits
-    QByteArray written;    ///< By the newest such run. Empty if that run removed the file.
-    QByteArray now;        ///< empty where it was removed
-    bool isNew = false;    ///< there was no such file before
-    bool isThere = true;   ///< there is one now
-    bool isEdited = false; ///< what is there was written by none of the runs
+    /// The Unix permission bits that belong to `stock`.
+    int stockMode = 0644;
+    /// The content from the newest applied deployment. Empty if that deployment removed the file.
+    QByteArray written;
+    /// The current content. Empty if the file does not exist.
+    QByteArray current;
+    bool isNew = false;    ///< True if a deployment created the file.
+    bool isThere = true;   ///< True if the file currently exists.
+    bool isEdited = false; ///< True if the current content matches none of the deployments.
 };
 
-/// The files of a home that apply, or apply.sh of a bundle, wrote and that were not put back; by
-/// path.
+/// Returns the files in `home` that das-setup or apply.sh deployed and that have not been restored,
+/// sorted by path. Fails if a backup or file cannot be read.
 Result<QList<WrittenFile>> writtenFiles(const QString &home);
 
 } // namespace das

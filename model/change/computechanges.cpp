@@ -31,7 +31,7 @@ QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
 {
     QList<FileEdits> files;
     for (const FileTemplate &file : profile.files) {
-        if (!facts.satisfies(file.when))
+        if (!facts.satisfies(file.condition))
             continue;
         const auto existing = std::ranges::find(files, file.path, &FileEdits::path);
         if (existing == files.end())
@@ -82,7 +82,7 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
     QList<FileChange> files;
     for (const CopyTemplate &copy : profile.copies) {
         for (const TextMap &item : facts.lists.value(copy.forEach)) {
-            const QString path = copy.to + u'/' + item[u"item.fileName"_s];
+            const QString path = copy.destinationFolder + u'/' + item[u"item.fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(item[u"item.path"_s]);
             if (!bytes)
                 return failAt(item[u"item.where"_s], bytes.error());
@@ -93,10 +93,10 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
             const QByteArray before = isNew ? QByteArray() : (*existing)->bytes;
             // A snapshot of a node's configuration lists jars without their contents. A listed jar
             // with the same name is therefore assumed to be identical and is not copied.
-            if (isNew ? pack.fileNames(copy.to).contains(item[u"item.fileName"_s])
+            if (isNew ? pack.fileNames(copy.destinationFolder).contains(item[u"item.fileName"_s])
                       : before == *bytes)
                 continue;
-            const Change change{copy.id, 0, {}, item[u"item.fileName"_s], profileText(copy.why),
+            const Change change{copy.id, 0, {}, item[u"item.fileName"_s], profileText(copy.reason),
                                 false};
             files.append({path, before, *bytes, 0644, isNew, true, {change}});
         }
@@ -199,7 +199,7 @@ void checkSecretPlaceholders(NodeChanges &changes)
     for (const FileChange &file : std::as_const(changes.files)) {
         changes.unchanged->removeIf(
             [&file](const FileChange &candidate) { return candidate.path == file.path; });
-        if (!placesOfSecrets(file.before).contains(placesOfSecrets(file.after)))
+        if (!secretPlaceholdersIn(file.before).contains(secretPlaceholdersIn(file.after)))
             changes.refusalReason = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
                                              "`das-setup apply` on the node")
                                         .arg(changes.nodeId, file.path);
@@ -218,7 +218,7 @@ PackChanges::PackChanges(const ProductProfile &profile, const ClusterPlan &plan,
 
 void PackChanges::setPack(const PackSource &pack)
 {
-    if (m_pack.turnTo(pack))
+    if (m_pack.setPack(pack))
         return;
     m_facts.reset();
     m_names.reset();
@@ -234,7 +234,7 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
     }
     const bool keepsMemberDiscovery = m_plan.cluster.membership == Membership::Keep;
     if ((keepsMemberDiscovery || !node.templateNodeId.isEmpty()) &&
-        PackFiles(m_pack, m_profile).edited().isEmpty() &&
+        PackFiles(m_pack, m_profile).editedFiles().isEmpty() &&
         (!node.templateNodeId.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return applyEdits(node).map([&](NodeChanges changes) {

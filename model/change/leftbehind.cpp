@@ -125,7 +125,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         names.address == facts.texts.value(u"node.ip"_s))
         return notes;
     QStringList paths;
-    for (const EditTemplate &editRule : profile.places) {
+    for (const EditTemplate &editRule : profile.settings) {
         if (isFileWithNodeAddress(editRule.path))
             paths.append(editRule.path);
     }

@@ -43,7 +43,7 @@ QList<Connection> dataServers(const ProductProfile &profile, const ClusterPlan &
     QList<Connection> found;
     for (const QString &host : std::as_const(hosts)) {
         found.append({host, isOld ? u"60020"_s : u"16020"_s, u"HBase region server"_s, false});
-        if (profile.traits.analyticsFileSystem)
+        if (profile.traits.hasAnalyticsFileSystem)
             found.append({host, u"50010"_s, u"HDFS DataNode (9866 in Hadoop 3)"_s, false});
     }
     return found;
@@ -64,7 +64,7 @@ QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &p
         for (const QString &host : plan.eventStore.zookeeperQuorum)
             found.append({host, zookeeperPort, Text::tr("ZooKeeper of HBase")});
         found.append(serviceAt(plan.eventStore.hbaseMaster, u"HBase master"_s));
-        if (profile.traits.analyticsFileSystem)
+        if (profile.traits.hasAnalyticsFileSystem)
             found.append(serviceOfUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
         found += dataServers(profile, plan);
     }

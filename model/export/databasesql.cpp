@@ -108,7 +108,7 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile, Tab
 {
     switch (tables) {
     case TableSource::ServerScript:
-        return isStrict && type.strictMode != nullptr && profile.traits.strictScript
+        return isStrict && type.strictMode != nullptr && profile.traits.hasStrictMySqlScript
                    ? QString(type.strictMode->script)
                    : u"dbscripts/%1.sql"_s.arg(type.scriptName);
     case TableSource::MetricsScript:
@@ -163,7 +163,8 @@ QString tableMaker(TableSource tables)
 QString characterSetOf(const ProductProfile &profile, TableSource tables, bool takesLongKeys)
 {
     const bool holdsNames = tables == TableSource::ServerScript;
-    return holdsNames && takesLongKeys && profile.traits.strictScript ? u"utf8"_s : u"latin1"_s;
+    return holdsNames && takesLongKeys && profile.traits.hasStrictMySqlScript ? u"utf8"_s
+                                                                              : u"latin1"_s;
 }
 
 int databasesOfNode(const ClusterPlan &plan)
@@ -176,7 +177,7 @@ int databasesOfNode(const ClusterPlan &plan)
 int connectionPools(const ProductProfile *profile, const ClusterPlan &plan)
 {
     // The index data has a datasource of its own (facts: event store, hdfs).
-    const bool hasIndex = profile != nullptr && profile->traits.analyticsFileSystem &&
+    const bool hasIndex = profile != nullptr && profile->traits.hasAnalyticsFileSystem &&
                           plan.eventStore.kind == EventStoreKind::Database &&
                           !plan.databases.eventStore.isEmbedded;
     return databasesOfNode(plan) + (hasIndex ? 1 : 0);

@@ -137,7 +137,7 @@ QStringList snapshotPaths(const ProductProfile &profile)
         profile.traits.nodeIdFiles;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
     paths.append(userStoreFolder(profile) + u"/*.xml"_s);
-    for (const EditTemplate &place : profile.places)
+    for (const EditTemplate &place : profile.settings)
         paths.append(place.path);
     return paths;
 }

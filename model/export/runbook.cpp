@@ -78,7 +78,7 @@ QString hadoopLines(const ProductProfile &profile, const ClusterPlan &plan)
         "node must resolve the names of all HBase hosts, including region servers.\n"_s.arg(
             markdownText(plan.eventStore.zookeeperQuorum.join(u", "_s)),
             QString::number(plan.eventStore.zookeeperPort));
-    if (profile.traits.analyticsFileSystem)
+    if (profile.traits.hasAnalyticsFileSystem)
         lines += u"- HDFS (Hadoop 2.6.0 or later) at %1. Wait until it has left safe mode. Section "
                  "2 creates its index folder `/_data`.\n"_s.arg(markdownText(plan.eventStore.hdfs));
     return lines;
@@ -195,16 +195,16 @@ QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
         "**every** node. It creates the tables in all empty databases.\n\n"
         "Start the first node alone until the shared tables exist (%2). Then start the "
         "others. If a script fails, drop the database and create it again.\n"_s.arg(
-            profile.traits.strictScript
+            profile.traits.hasStrictMySqlScript
                 ? u"and only there:"_s
                 : u"or on later servers without NO_ZERO_DATE in `sql_mode`:"_s,
-            profile.traits.taskServerCount ? u"`SHOW TABLES` lists them"_s
-                                           : u"its log contains `WSO2 Carbon started in`"_s);
+            profile.traits.waitsForTaskServers ? u"`SHOW TABLES` lists them"_s
+                                               : u"its log contains `WSO2 Carbon started in`"_s);
     if (profile.id == u"wso2das-3.0.1"_s)
         text += u"\n"
                 "Ignore `Error occurred while populating identity configuration properties` in "
                 "the log.\n"_s;
-    if (profile.traits.strictScript)
+    if (profile.traits.hasStrictMySqlScript)
         text += u"\nOn MySQL 5.7 and later, `-Dsetup` fails with `Invalid default value`.\n"_s;
     return text;
 }
@@ -238,7 +238,7 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
         "Start each server as the owner of its installation folder. Root runs `service.sh`, so use "
         "a copy of it that the server's user cannot have changed.\n\n"
         "Start the nodes of one step together, in this order. Do not wait until the first "
-        "one has started%1.\n"_s.arg(profile.traits.taskServerCount
+        "one has started%1.\n"_s.arg(profile.traits.waitsForTaskServers
                                          ? u": it waits for the second one of its role"_s
                                          : QString());
     if (const std::optional<Role> role = plan.cluster.wellKnownMembers)

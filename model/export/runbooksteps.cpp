@@ -59,7 +59,7 @@ RunbookStep prepareNodes(const ProductProfile &profile, const ClusterPlan &plan)
 RunbookStep makeIndexFolder(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<NodeCommand> commands;
-    if (plan.eventStore.kind == EventStoreKind::HBase && profile.traits.analyticsFileSystem)
+    if (plan.eventStore.kind == EventStoreKind::HBase && profile.traits.hasAnalyticsFileSystem)
         commands.append({{}, u"hdfs dfs -mkdir -p /_data && hdfs dfs -chown ACCOUNT /_data"_s});
     return {RunbookTopic::EventStore, Text::tr("Create the index folder in HDFS"),
             Text::tr("Run once, as HDFS superuser. Replace ACCOUNT with the servers' user, which "

@@ -100,13 +100,13 @@ public:
     }
     Q_DISABLE_COPY_MOVE(Placement)
 
-    /// What was there goes to `name` with kOlderSuffix if it is `edited`.
+    /// What was there goes to `name` with kBackupCopySuffix if it is `edited`.
     Result<> place(const QString &name, bool edited)
     {
         const QString target = m_folder + u'/' + name;
         if (QFileInfo::exists(target)) {
             if (Result<> saved =
-                    save(target, edited ? target + kOlderSuffix : m_replaced + u'/' + name);
+                    save(target, edited ? target + kBackupCopySuffix : m_replaced + u'/' + name);
                 !saved)
                 return saved;
         }
@@ -303,14 +303,14 @@ Result<QStringList> StagedFolder::place()
             return tl::unexpected(placed.error());
         paths.append(m_target + u'/' + name);
         if (edited)
-            paths.append(paths.last() + kOlderSuffix);
+            paths.append(paths.last() + kBackupCopySuffix);
     }
     paths.removeLast(); // the record, which is for the next time only
     for (const QString &name : std::as_const(m_outdated)) {
         const QString path = m_target + u'/' + name;
         if (!older.contains(recordedName(name)))
             continue; // somebody else's
-        paths.append(path + kOlderSuffix);
+        paths.append(path + kBackupCopySuffix);
         if (const Result<> saved = placement.save(path, paths.last()); !saved)
             return tl::unexpected(saved.error());
     }

@@ -16,7 +16,7 @@ namespace das {
 /// What an export does if its folder contains the export of another plan.
 enum class OtherPlanFiles : quint8 {
     Refuse,
-    Replace, ///< Replaced files are kept, with kOlderSuffix at the end of their names.
+    Replace, ///< Replaced files are kept, with kBackupCopySuffix at the end of their names.
 };
 
 /// Returns whether an export of `work` to `folder` would replace files that this plan did not
@@ -64,9 +64,9 @@ public:
     /// not staged: nobody may take them for a part of this one. `folder` is "" or "cluster/".
     void setAside(const QString &folder, const QString &pattern);
     /// Moves every staged file to its place, over an older one; on failure the older ones are back.
-    /// One that was edited, or that this plan did not create, is kept beside it, with kOlderSuffix,
-    /// which those that are set aside get too. Returns the paths, in the order in which they were
-    /// staged, those of kept ones too.
+    /// One that was edited, or that this plan did not create, is kept beside it, with
+    /// kBackupCopySuffix, which those that are set aside get too. Returns the paths, in the order
+    /// in which they were staged, those of kept ones too.
     Result<QStringList> place();
 
 private:

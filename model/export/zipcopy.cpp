@@ -60,7 +60,8 @@ Result<ZipArchive> CopyingSource::open()
     ZipSource source(zip_source_function_create(callback, this, &m_error));
     ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &m_error) : nullptr);
     if (!archive)
-        return fail(Text::tr("cannot be read: %1").arg(reasonOf(&m_error)), m_original.fileName());
+        return fail(Text::tr("cannot be read: %1").arg(zipErrorText(&m_error)),
+                    m_original.fileName());
     static_cast<void>(source.release()); // the archive owns it now
     return archive;
 }
@@ -145,9 +146,9 @@ Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> 
                              zip_error_code_system(error));
     case ZIP_ER_READ:
     case ZIP_ER_EOF:
-        return fail(Text::tr("cannot be read: %1").arg(reasonOf(error)), original.fileName());
+        return fail(Text::tr("cannot be read: %1").arg(zipErrorText(error)), original.fileName());
     default:
-        return fail(Text::tr("cannot be written: %1").arg(reasonOf(error)), copy.fileName());
+        return fail(Text::tr("cannot be written: %1").arg(zipErrorText(error)), copy.fileName());
     }
 }
 
@@ -177,11 +178,11 @@ Result<> checkZip(const QString &zip, const CancelCheck &isCancelled)
         while (got > 0 && !isCancelled())
             got = zip_fread(file.get(), piece.data(), kCheckedPiece); // compares at the end
         if (got < 0)
-            return fail(
-                Text::tr("\"%1\" is damaged: %2; download the pack again")
-                    .arg(QString::fromUtf8(zip_get_name(archive, index, 0)),
-                         reasonOf(file ? zip_file_get_error(file.get()) : zip_get_error(archive))),
-                zip);
+            return fail(Text::tr("\"%1\" is damaged: %2; download the pack again")
+                            .arg(QString::fromUtf8(zip_get_name(archive, index, 0)),
+                                 zipErrorText(file ? zip_file_get_error(file.get())
+                                                   : zip_get_error(archive))),
+                        zip);
     }
     return {};
 }

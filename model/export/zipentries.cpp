@@ -30,7 +30,7 @@ zip_uint32_t attributesOf(const BundleFile &file)
 
 tl::unexpected<Error> failInZip(zip_error_t *error, const QString &path)
 {
-    return fail(Text::tr("cannot be added to the zip: %1").arg(reasonOf(error)), path);
+    return fail(Text::tr("cannot be added to the zip: %1").arg(zipErrorText(error)), path);
 }
 
 Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file, zip_uint32_t level,

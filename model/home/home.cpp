@@ -87,9 +87,10 @@ void readRecordStores(PackFiles &files, const ProductTraits &traits, Home &home)
             home.stores[name] = files.value(editId + u".dataSource"_s);
     };
     readStore(kEventStoreName, u"store.events.hbase"_s, true);
-    readStore(u"EVENT_STORE_WO"_s, u"store.eventsWo.hbase"_s, traits.writeOptimizedStore);
-    readStore(u"INDEX_STAGING_STORE"_s, u"store.indexStaging.hbase"_s, traits.analyticsFileSystem);
-    readStore(u"analytics-file-system"_s, u"fileSystem.hdfs"_s, traits.analyticsFileSystem);
+    readStore(u"EVENT_STORE_WO"_s, u"store.eventsWo.hbase"_s, traits.hasWriteOptimizedStore);
+    readStore(u"INDEX_STAGING_STORE"_s, u"store.indexStaging.hbase"_s,
+              traits.hasAnalyticsFileSystem);
+    readStore(u"analytics-file-system"_s, u"fileSystem.hdfs"_s, traits.hasAnalyticsFileSystem);
 }
 
 void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, Home &home)

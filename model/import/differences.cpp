@@ -39,9 +39,9 @@ IssueDraft differenceIssue(const EditTemplate &place, const HomeReading &home,
 {
     const QString reason = profileText(place.op.reason);
     const bool isGuess = place.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
-    if (!place.issue.isEmpty() && place.what.isEmpty() && !isGuess)
+    if (!place.issueId.isEmpty() && place.displayName.isEmpty() && !isGuess)
         return {
-            place.issue,
+            place.issueId,
             current.isEmpty()
                 ? Text::tr("%1 has no %2").arg(home.id, place.op.location.section(u'/', -1))
                 : Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, current, plannedValue),
@@ -159,14 +159,15 @@ void reportPlannedChanges(ImportState &state)
     for (const HomeReading &home : std::as_const(state.homes)) {
         const Facts facts = NodeFactsBuilder(state.profile, state.plan, {}, home.names)
                                 .forNode(state.plan.nodes[home.nodeIndex]);
-        for (const EditTemplate &place : state.profile.places) {
+        for (const EditTemplate &place : state.profile.settings) {
             const QString &id = place.op.id;
             const HomeValue value = home.valueFor(id);
             const bool isUnusedClusterSetting = !home.isClustered &&
                                                 id.startsWith("clustering."_L1) &&
                                                 id != "clustering.enable"_L1;
             if (place.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
-                isUnusedClusterSetting || home.ignoresSetting(id) || !facts.satisfies(place.when))
+                isUnusedClusterSetting || home.ignoresSetting(id) ||
+                !facts.satisfies(place.condition))
                 continue;
             const QString plannedValue = fillPlaceholders(place.op.value, facts);
             if (wouldChange(value, place.op, plannedValue) && !state.isReported(value.place))

@@ -65,7 +65,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
     const Facts facts = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});
-    for (const EditTemplate &place : profile.places) {
+    for (const EditTemplate &place : profile.settings) {
         if (place.op.secret || place.op.location.contains("${item."_L1))
             continue;
         home.values.insert(place.op.id, files.value(place, facts));

@@ -103,7 +103,7 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
 {
     const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
     Roles roles = kAllRoles;
-    for (const EditTemplate &place : profile.places) {
+    for (const EditTemplate &place : profile.settings) {
         if (!place.op.id.startsWith("without."_L1))
             continue;
         QStringList values{home.valueFor(place.op.id).text};

@@ -61,18 +61,18 @@ void importProfileSetting(ImportState &state, const EditTemplate &place)
     static const QRegularExpression setting(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
     const QRegularExpressionMatch name = setting.match(place.op.value);
     const QString key = name.captured(1) + u'/' + name.captured(2);
-    const QString settingName = place.what.isEmpty() ? key : profileText(place.what);
-    const QString issueId = place.issue.isEmpty() ? u"import.setting"_s : place.issue;
+    const QString settingName = place.displayName.isEmpty() ? key : profileText(place.displayName);
+    const QString issueId = place.issueId.isEmpty() ? u"import.setting"_s : place.issueId;
     if (key.startsWith("node/"_L1))
         return importPerNodeValue(state, name.captured(2), place.op.id);
     if (valueAt(state.plan, key) && !state.places.contains(key))
         return importMajorityValue(state, key, state.collectNodeValues(place.op.id), issueId,
                                    settingName);
     const NodeValues nodeValues =
-        place.what.isEmpty() ? NodeValues() : state.collectNodeValues(place.op.id);
+        place.displayName.isEmpty() ? NodeValues() : state.collectNodeValues(place.op.id);
     state.addToSummary(settingName, nodeValues, !place.op.reason.isEmpty(),
                        place.op.defaultValue.value_or(QString()));
-    if (!place.issue.isEmpty())
+    if (!place.issueId.isEmpty())
         state.resolveByMajority(nodeValues, issueId, settingName);
 }
 
@@ -150,8 +150,8 @@ void importSvnCommitterNode(ImportState &state)
 void importSettings(ImportState &state)
 {
     const Facts product = flagFactsFor(state.profile, {}, {});
-    for (const EditTemplate &place : state.profile.places) {
-        if (product.satisfies(place.when.split(u' ').filter(u"product."_s).join(u' ')))
+    for (const EditTemplate &place : state.profile.settings) {
+        if (product.satisfies(place.condition.split(u' ').filter(u"product."_s).join(u' ')))
             importProfileSetting(state, place);
     }
     importDerivedSettings(state);

@@ -39,8 +39,8 @@ void readDeployedRoles(HomeReading &home, DeployedPlan &planCache)
     backups.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
     if (backups.isEmpty())
         return;
-    const QByteArray json =
-        readRegularFile(backups.last().folder() + u'/' + kSetPlan).value_or(QByteArray());
+    const QByteArray json = readRegularFile(backups.last().folder() + u'/' + kBackupPlanFileName)
+                                .value_or(QByteArray());
     if (json != planCache.json)
         planCache = {json, planFromJson(json, {}).value_or(ClusterPlan())};
     const auto node = std::ranges::find(planCache.plan.nodes, home.endpoint, &NodePlan::endpoint);

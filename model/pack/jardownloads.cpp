@@ -25,12 +25,12 @@ Result<QByteArray> verifiedBytes(const JarSource &jar, const QString &path)
     return bytes;
 }
 
-Result<QByteArray> fromMaven(const JarSource &jar, const CancelCheck &isCancelled)
+Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &isCancelled)
 {
     const QString program = QStandardPaths::findExecutable(u"mvn"_s);
     if (program.isEmpty())
         return fail(Text::tr("Maven is not installed on this computer"), jar.name);
-    const QTemporaryDir folder; // without a pom.xml
+    const QTemporaryDir folder; // Maven runs in an empty folder so that it finds no pom.xml.
     if (!folder.isValid())
         return fail(folder.errorString(), QDir::tempPath());
     QProcess maven;
@@ -51,34 +51,34 @@ Result<QByteArray> fromMaven(const JarSource &jar, const CancelCheck &isCancelle
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
     QList<PackSurvey> surveys = packs.homes.values();
-    const auto hasHomeHere = [&packs](const NodePlan &node) {
+    const auto hasOwnSource = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.filesPath()) || !node.templateNodeId.isEmpty();
     };
-    if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, hasHomeHere)))
+    if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, hasOwnSource)))
         surveys.append(*packs.source);
-    const auto anyPack = [&surveys](const auto &lacks) {
+    const auto isMissingFromAnyPack = [&surveys](const auto &lacks) {
         return surveys.isEmpty() || std::ranges::any_of(surveys, lacks);
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
-        if (anyPack([&](const PackSurvey &pack) {
+        if (isMissingFromAnyPack([&](const PackSurvey &pack) {
                 return !pack.drivers.contains(connection.type->name);
             }))
             jars.append(connection.type->download);
     }
     if (plan.deploymentSync.kind != SyncKind::Svn)
         return jars;
-    const QStringList &named = plan.deploymentSync.clientJars;
-    for (const JarSource &jar : missingSvnJars(named)) {
-        if (anyPack([&](const PackSurvey &pack) {
-                return namesOf(missingSvnJars(named + pack.libraries)).contains(jar.name);
+    const QStringList &clientJars = plan.deploymentSync.clientJars;
+    for (const JarSource &jar : missingSvnJars(clientJars)) {
+        if (isMissingFromAnyPack([&](const PackSurvey &pack) {
+                return namesOf(missingSvnJars(clientJars + pack.libraries)).contains(jar.name);
             }))
             jars.append(jar);
     }
     return jars;
 }
 
-JarSource withoutMaven(const JarSource &jar)
+JarSource manualDownloadFor(const JarSource &jar)
 {
     return jar.page.isEmpty() ? kSvnKit : jar;
 }
@@ -88,7 +88,7 @@ Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled
     QString path = jarFolder() + u'/' + jar.name;
     if (verifiedBytes(jar, path))
         return path;
-    return fromMaven(jar, isCancelled)
+    return downloadWithMaven(jar, isCancelled)
         .and_then([&path](const QByteArray &bytes) {
             QDir().mkpath(jarFolder());
             return writeFile(path, bytes, kPublicFile);
@@ -98,7 +98,7 @@ Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled
 
 void useJar(ClusterPlan &plan, const QString &path)
 {
-    const DatabaseType *type = databaseTypeOfJar(jarNamed(path).name());
+    const DatabaseType *type = databaseTypeOfJar(surveyJarName(path).name());
     if (type == nullptr)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {

@@ -6,18 +6,21 @@
 
 namespace das {
 
-/// The jars that the nodes need, and that neither the plan nor its packs have.
+/// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
+/// the plan nor in the product pack or installation folders.
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 
-/// The path of the jar in jarFolder(). Unless it is there, Maven downloads it, with the user's
-/// mirrors and proxies. Fails if its SHA-256 differs, and soon after `isCancelled` says true.
+/// Downloads `jar` into jarFolder(), unless it is already there, and returns its path. Maven does
+/// the download, so the user's mirrors and proxies apply. Fails if Maven is missing or fails, if
+/// the SHA-256 hash is wrong, or if `isCancelled` returns true.
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
 
-/// What people download instead, from its page: the same jar, or WSO2's bundle for a part of
-/// SVNKit.
-JarSource withoutMaven(const JarSource &jar);
+/// Returns the jar that a user without Maven should download from its web page: `jar` itself, or
+/// WSO2's SVNKit bundle if `jar` is one of kSvnKitParts.
+JarSource manualDownloadFor(const JarSource &jar);
 
-/// Enters the file of one of missingJars() in the plan.
+/// Adds the jar at `path` to the plan, as the driver of each matching connection that has none, or
+/// as an SVN client library if it is not a JDBC driver.
 void useJar(ClusterPlan &plan, const QString &path);
 
 } // namespace das

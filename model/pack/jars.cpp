@@ -16,20 +16,22 @@ namespace das {
 
 namespace {
 
-struct KindMark {
-    QLatin1StringView inName;
-    QLatin1StringView inBundle; ///< how the name of the bundle begins
+/// Recognizes a kind of jar by its file name or its OSGi bundle name.
+struct JarSignature {
+    QLatin1StringView fileNamePart;
+    QLatin1StringView bundleNamePrefix; ///< The prefix of the manifest's Bundle-SymbolicName.
     JarKind kind;
 };
 
-constexpr std::array kMarks{
-    KindMark{"mysql-connector"_L1, "com.mysql."_L1, JarKind::ConnectorJ},
-    KindMark{"mariadb"_L1, "org.mariadb."_L1, JarKind::MariaDbDriver},
-    KindMark{"svnkit"_L1, "svnkit"_L1, JarKind::SvnKit},
-    KindMark{"trilead"_L1, "trilead"_L1, JarKind::Trilead},
+constexpr std::array kJarSignatures{
+    JarSignature{"mysql-connector"_L1, "com.mysql."_L1, JarKind::ConnectorJ},
+    JarSignature{"mariadb"_L1, "org.mariadb."_L1, JarKind::MariaDbDriver},
+    JarSignature{"svnkit"_L1, "svnkit"_L1, JarKind::SvnKit},
+    JarSignature{"trilead"_L1, "trilead"_L1, JarKind::Trilead},
 };
 
-/// The value of a key in the main section of a manifest, whose long lines go on after a blank.
+/// Returns the value of `key` in the main section of a jar manifest, without its parameters.
+/// Continuation lines, which start with a space, are joined first.
 QString manifestValue(const QByteArray &manifest, const char *key)
 {
     const QString text = QString::fromUtf8(manifest)
@@ -61,14 +63,14 @@ JarRank rankOf(const JarSurvey &jar)
             .isPlainJar = !jar.isBundle};
 }
 
-/// The paths of all that look like one of our kinds.
-QStringList jarsAround(const JarPlaces &places)
+/// Searches the usual folders for JDBC drivers and SVN client libraries, and returns their paths.
+QStringList findLocalJars(const JarSearchPaths &searchPaths)
 {
     QStringList folders{jarFolder(), u"/usr/share/java"_s,
                         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation)};
-    if (!places.source.isEmpty())
-        folders.prepend(QFileInfo(places.source).absolutePath());
-    for (const QString &home : places.homes) {
+    if (!searchPaths.source.isEmpty())
+        folders.prepend(QFileInfo(searchPaths.source).absolutePath());
+    for (const QString &home : searchPaths.homes) {
         if (home.isEmpty())
             continue;
         for (const char *folder :
@@ -77,9 +79,9 @@ QStringList jarsAround(const JarPlaces &places)
     }
     QStringList paths;
     const auto add = [&paths](const QString &path) {
-        const JarSurvey jar = jarNamed(path);
+        const JarSurvey jar = surveyJarName(path);
         const DatabaseType *type = databaseTypeOfJar(jar.name());
-        // Other versions of those drivers may need a newer Java.
+        // These jars count only in the recommended version, as others may need a newer Java.
         const bool isRecommended =
             (type != nullptr && jar.name() == type->download.name) ||
             std::ranges::find(kSvnKitParts, jar.name(), &JarSource::name) != kSvnKitParts.end();
@@ -114,7 +116,7 @@ QList<JarSource> missingSvnJars(const QStringList &jars)
         return std::ranges::find(jars, withoutVersion(part.name), withoutVersion) != jars.end();
     });
     if (std::ranges::none_of(
-            jars, [](const QString &jar) { return jarNamed(jar).kind == JarKind::Trilead; }))
+            jars, [](const QString &jar) { return surveyJarName(jar).kind == JarKind::Trilead; }))
         missing.append(kTrilead);
     return missing;
 }
@@ -138,13 +140,13 @@ QString JarSurvey::name() const
     return path.section(u'/', -1).section(u'\\', -1);
 }
 
-JarSurvey jarNamed(const QString &path)
+JarSurvey surveyJarName(const QString &path)
 {
     JarSurvey jar{path, JarKind::Other, {}};
     const QString name = jar.name().toLower();
-    for (const KindMark &mark : kMarks) {
-        if (name.contains(mark.inName))
-            jar.kind = mark.kind;
+    for (const JarSignature &signature : kJarSignatures) {
+        if (name.contains(signature.fileNamePart))
+            jar.kind = signature.kind;
     }
     static const QRegularExpression version(u"[-_](\\d{1,4}(?:\\.\\d{1,4})+)"_s);
     jar.version = QVersionNumber::fromString(version.match(name).captured(1));
@@ -153,7 +155,7 @@ JarSurvey jarNamed(const QString &path)
 
 JarSurvey surveyJar(const QString &path)
 {
-    JarSurvey jar = jarNamed(path);
+    JarSurvey jar = surveyJarName(path);
     if (path.isEmpty())
         return jar;
     const auto manifest = openZipPack(path).and_then([](const std::unique_ptr<PackSource> &pack) {
@@ -164,9 +166,9 @@ JarSurvey surveyJar(const QString &path)
     jar.wasRead = true;
     const QString bundle = manifestValue((*manifest)->bytes, "Bundle-SymbolicName");
     jar.isBundle = !bundle.isEmpty();
-    for (const KindMark &mark : kMarks) {
-        if (bundle.startsWith(mark.inBundle))
-            jar.kind = mark.kind;
+    for (const JarSignature &signature : kJarSignatures) {
+        if (bundle.startsWith(signature.bundleNamePrefix))
+            jar.kind = signature.kind;
     }
     const auto version =
         QVersionNumber::fromString(manifestValue((*manifest)->bytes, "Bundle-Version"));
@@ -183,19 +185,19 @@ QStringList jarsOf(const ClusterPlan &plan)
     return jars;
 }
 
-JarSurveys surveyJars(const JarPlaces &places)
+JarSurveys surveyJars(const JarSearchPaths &searchPaths)
 {
     JarSurveys surveys;
-    for (auto jar = places.named.cbegin(); jar != places.named.cend(); ++jar)
-        surveys.named.insert(jar.key(), surveyJar(*jar));
-    for (const QString &path : jarsAround(places)) {
+    for (auto jar = searchPaths.inPlan.cbegin(); jar != searchPaths.inPlan.cend(); ++jar)
+        surveys.inPlan.insert(jar.key(), surveyJar(*jar));
+    for (const QString &path : findLocalJars(searchPaths)) {
         const JarSurvey jar = surveyJar(path);
         if (jar.wasRead)
-            surveys.around.append(jar);
+            surveys.discovered.append(jar);
     }
-    std::ranges::stable_sort(surveys.around, [](const JarSurvey &one, const JarSurvey &other) {
-        return rankOf(one) == rankOf(other) ? other.version < one.version
-                                            : rankOf(one) < rankOf(other);
+    std::ranges::stable_sort(surveys.discovered, [](const JarSurvey &left, const JarSurvey &right) {
+        return rankOf(left) == rankOf(right) ? right.version < left.version
+                                             : rankOf(left) < rankOf(right);
     });
     return surveys;
 }

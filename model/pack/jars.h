@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Finds and identifies JDBC drivers and SVN client libraries on this computer. The validation
+/// rules check the results, and the wizard and the command line offer them to the user.
+
 #include "plan/databasetypes.h"
 
 #include <QHash>
@@ -15,16 +19,17 @@ namespace das {
 
 struct ClusterPlan;
 
-/// The jars that the packs do not hold (facts: databases, drivers; subversion, client libraries).
+/// The kinds of jars that the user must supply because product packs do not include them
+/// (facts: databases, drivers; subversion, client libraries).
 enum class JarKind : quint8 { Other, ConnectorJ, MariaDbDriver, SvnKit, Trilead };
 
-/// WSO2's bundle of SVNKit and all that it needs.
+/// WSO2's OSGi bundle that contains SVNKit and its dependencies.
 inline constexpr JarSource kSvnKit{
     "svnkit-all-1.8.7.wso2v1.jar"_L1,
     {},
     {},
     "https://product-dist.wso2.com/tools/svnkit-all-1.8.7.wso2v1.jar"_L1};
-/// The public jars that do the same work together.
+/// The Maven artifacts that together can replace WSO2's SVNKit bundle.
 inline constexpr std::array kSvnKitParts{
     JarSource{"svnkit-1.8.9.jar"_L1,
               "org.tmatesoft.svnkit:svnkit:1.8.9"_L1,
@@ -51,30 +56,31 @@ inline constexpr JarSource kTrilead{
     "b87252c3ff5c52c2e4582d95fd2e97089c0e489aee06790226a822fbf56de9a7"_L1,
     "https://svnkit.com/download.php"_L1};
 
-/// What these jars, by paths or names, lack of a whole client of Subversion. Any version counts.
+/// Returns the SVN client libraries that are missing from `jars`, a list of paths or file names.
+/// Any version of a library is accepted.
 QList<JarSource> missingSvnJars(const QStringList &jars);
 
-/// The names of their files.
+/// Returns the file names of `jars`.
 QStringList namesOf(const QList<JarSource> &jars);
 
-/// Where both programs keep the jars that they download.
+/// Returns the folder in which the wizard and the command line store downloaded jars.
 QString jarFolder();
 
-/// What is known of a jar.
+/// The kind and version of a jar file, as determined from its name and manifest.
 struct JarSurvey {
     QString path;
     JarKind kind = JarKind::Other;
-    QVersionNumber version; ///< null where nothing tells it
-    bool wasRead = false;   ///< its manifest told; else only its name did
-    bool isBundle = false;  ///< OSGi takes it: its manifest names the bundle
+    QVersionNumber version; ///< Null if the version is unknown.
+    bool wasRead = false;   ///< True if the manifest was read, false if only the name was used.
+    bool isBundle = false;  ///< True if the manifest declares an OSGi bundle.
 
-    QString name() const; ///< of the file
-    /// Whether it is a Connector/J of 8 or newer, whose driver class has another name.
+    QString name() const; ///< Returns the file name without its folder.
+    /// Returns whether the jar is MySQL Connector/J 8 or later, which has a different driver class.
     bool isNewConnectorJ() const
     {
         return kind == JarKind::ConnectorJ && version.majorVersion() >= 8;
     }
-    /// Whether it is a Connector/J of 5.1.
+    /// Returns whether the jar is a MySQL Connector/J version before 8, such as 5.1.
     bool isOldConnectorJ() const
     {
         return kind == JarKind::ConnectorJ && !version.isNull() && version.majorVersion() < 8;
@@ -83,36 +89,41 @@ struct JarSurvey {
     bool operator==(const JarSurvey &) const = default;
 };
 
-/// What the file name alone tells.
-JarSurvey jarNamed(const QString &path);
+/// Identifies a jar by its file name only, without opening the file.
+JarSurvey surveyJarName(const QString &path);
 
-/// What the manifest tells, and the file name where it does not or cannot be read.
+/// Identifies a jar by its manifest, and falls back to the file name if that cannot be read.
 JarSurvey surveyJar(const QString &path);
 
-/// The jars of a plan, and what it might name.
+/// The jars that a plan refers to, and other usable jars on this computer.
 struct JarSurveys {
-    QHash<QString, JarSurvey> named; ///< by their path in the plan
-    /// Drivers and Subversion clients on this machine, those that serve best first: Connector/J
-    /// 5.1, which each version's Java can load, and of each the newest.
-    QList<JarSurvey> around;
+    QHash<QString, JarSurvey> inPlan; ///< Keyed by the path as written in the plan.
+    /// The JDBC drivers and SVN client libraries found on this computer, grouped by kind with the
+    /// preferred jar first: Connector/J 5.1 before later versions, and otherwise the newest.
+    QList<JarSurvey> discovered;
 
     bool operator==(const JarSurveys &) const = default;
 };
 
-/// The jars that a plan names: the drivers of its connections, and the client of Subversion.
+/// Returns the paths of the plan's SVN client libraries and JDBC drivers. A connection without a
+/// driver contributes an empty string.
 QStringList jarsOf(const ClusterPlan &plan);
 
-/// Where to look for jars.
-struct JarPlaces {
-    QMap<QString, QString> named; ///< path in the plan to path on this machine
-    QString source;               ///< the stock pack; people put jars beside it
+/// The locations in which surveyJars() looks for jars.
+struct JarSearchPaths {
+    /// Maps each jar path in the plan to the resolved path on this computer.
+    QMap<QString, QString> inPlan;
+    /// The path of the product pack. Its parent folder is searched.
+    QString source;
+    /// The installation folders whose library folders are searched.
     QStringList homes;
 
-    bool operator==(const JarPlaces &) const = default;
+    bool operator==(const JarSearchPaths &) const = default;
 };
 
-/// Reads the plan's jars, and looks for others beside the pack, in the homes, among downloads, in
-/// /usr/share/java and in Maven's local repository. Reads files: not for the GUI thread.
-JarSurveys surveyJars(const JarPlaces &places);
+/// Identifies the plan's jars, and searches for others next to the product pack, in installation
+/// folders, download folders, /usr/share/java and Maven's local repository. It blocks on file
+/// access, so do not call it in the GUI thread.
+JarSurveys surveyJars(const JarSearchPaths &searchPaths);
 
 } // namespace das

@@ -8,57 +8,60 @@ namespace das {
 
 namespace {
 
-/// Reads one part after the other; past the end all are empty.
-class Parts {
+/// Reads big-endian binary data sequentially. Reads past the end return empty data or 0.
+class BinaryReader {
 public:
-    explicit Parts(QByteArrayView bytes) : m_left(bytes) {}
+    explicit BinaryReader(QByteArrayView bytes) : m_remaining(bytes) {}
 
     QByteArrayView take(quint64 size)
     {
-        const QByteArrayView part =
-            size <= quint64(m_left.size()) ? m_left.first(qsizetype(size)) : QByteArrayView();
-        m_left = part.isEmpty() && size != 0 ? QByteArrayView() : m_left.sliced(part.size());
+        const QByteArrayView part = size <= quint64(m_remaining.size())
+                                        ? m_remaining.first(qsizetype(size))
+                                        : QByteArrayView();
+        m_remaining =
+            part.isEmpty() && size != 0 ? QByteArrayView() : m_remaining.sliced(part.size());
         return part;
     }
 
     template <typename Number>
-    Number number()
+    Number readNumber()
     {
         const QByteArrayView bytes = take(sizeof(Number));
         return bytes.isEmpty() ? Number(0) : qFromBigEndian<Number>(bytes.data());
     }
 
-    bool isAtEnd() const { return m_left.isEmpty(); }
+    bool isAtEnd() const { return m_remaining.isEmpty(); }
 
 private:
-    QByteArrayView m_left;
+    QByteArrayView m_remaining;
 };
 
-/// A value of ASN.1, as DER writes it.
-struct Value {
+/// An ASN.1 value in DER encoding.
+struct DerValue {
     quint8 tag = 0;
     QByteArrayView content;
 };
 
-Value nextValue(Parts &parts)
+DerValue readDerValue(BinaryReader &reader)
 {
-    const auto tag = parts.number<quint8>();
-    quint64 size = parts.number<quint8>();
-    if (size > 0x80) { // so many bytes hold it
-        const QByteArrayView bytes = parts.take(size - 0x80);
+    const auto tag = reader.readNumber<quint8>();
+    quint64 size = reader.readNumber<quint8>();
+    if (size > 0x80) { // Long form: the low bits are the number of length bytes.
+        const QByteArrayView bytes = reader.take(size - 0x80);
         size = bytes.isEmpty() ? ~quint64(0) : 0;
         for (const char byte : bytes.first(qMin<qsizetype>(bytes.size(), 4)))
             size = size << 8U | quint8(byte);
     }
-    return {tag, parts.take(size)};
+    return {tag, reader.take(size)};
 }
 
-/// "170619091307Z", or with four digits of the year (RFC 5280, 4.1.2.5).
-QDateTime timeOf(const Value &value)
+/// Parses a certificate time such as "170619091307Z". The year has two or four digits
+/// (RFC 5280, 4.1.2.5).
+QDateTime parseDerTime(const DerValue &value)
 {
-    constexpr quint8 kTwoDigits = 0x17;
+    constexpr quint8 kUtcTimeTag = 0x17;
     QString text = QString::fromLatin1(value.content);
-    if (value.tag == kTwoDigits)
+    if (value.tag == kUtcTimeTag)
         text.prepend(text < "50"_L1 ? u"20"_s : u"19"_s);
     QDateTime time = QDateTime::fromString(text, u"yyyyMMddHHmmss'Z'"_s);
     time.setTimeSpec(Qt::UTC);
@@ -67,21 +70,21 @@ QDateTime timeOf(const Value &value)
 
 std::optional<ServerCertificate> readCertificate(QByteArrayView der)
 {
-    constexpr quint8 kVersion = 0xA0;
-    Parts file(der);
-    Parts certificate(nextValue(file).content);
-    Parts fields(nextValue(certificate).content);
-    if (nextValue(fields).tag == kVersion)
-        nextValue(fields); // the serial number
-    nextValue(fields);     // the algorithm
-    nextValue(fields);     // the issuer
-    Parts validity(nextValue(fields).content);
-    nextValue(validity); // its begin
-    const QDateTime end = timeOf(nextValue(validity));
-    const QByteArrayView subject = nextValue(fields).content;
-    if (!end.isValid())
+    constexpr quint8 kVersionTag = 0xA0;
+    BinaryReader file(der);
+    BinaryReader certificate(readDerValue(file).content);
+    BinaryReader fields(readDerValue(certificate).content);
+    if (readDerValue(fields).tag == kVersionTag)
+        readDerValue(fields); // Skip the serial number.
+    readDerValue(fields);     // Skip the signature algorithm.
+    readDerValue(fields);     // Skip the issuer.
+    BinaryReader validity(readDerValue(fields).content);
+    readDerValue(validity); // Skip the start of the validity period.
+    const QDateTime expiryTime = parseDerTime(readDerValue(validity));
+    const QByteArrayView subject = readDerValue(fields).content;
+    if (!expiryTime.isValid())
         return std::nullopt;
-    return ServerCertificate{end, subject.contains("WSO2") && subject.contains("localhost")};
+    return ServerCertificate{expiryTime, subject.contains("WSO2") && subject.contains("localhost")};
 }
 
 } // namespace
@@ -90,27 +93,27 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
 {
     constexpr quint32 kMagic = 0xFEEDFEED;
     constexpr quint32 kPrivateKey = 1;
-    Parts parts(keystore);
-    if (parts.number<quint32>() != kMagic)
+    BinaryReader reader(keystore);
+    if (reader.readNumber<quint32>() != kMagic)
         return std::nullopt;
-    const auto version = parts.number<quint32>();
-    const auto text = [&parts] { return parts.take(parts.number<quint16>()); };
-    for (auto entries = parts.number<quint32>(); entries > 0 && !parts.isAtEnd(); --entries) {
-        const bool isKey = parts.number<quint32>() == kPrivateKey;
+    const auto version = reader.readNumber<quint32>();
+    const auto text = [&reader] { return reader.take(reader.readNumber<quint16>()); };
+    for (auto entries = reader.readNumber<quint32>(); entries > 0 && !reader.isAtEnd(); --entries) {
+        const bool isKey = reader.readNumber<quint32>() == kPrivateKey;
         const bool isWanted =
             isKey && QString::fromUtf8(text()).compare(alias, Qt::CaseInsensitive) == 0;
         if (!isKey)
             text();
-        parts.number<quint64>(); // when it was made
+        reader.readNumber<quint64>(); // Skip the creation time.
         if (isKey)
-            parts.take(parts.number<quint32>());
-        for (quint32 chain = isKey ? parts.number<quint32>() : 1; chain > 0 && !parts.isAtEnd();
-             --chain) {
+            reader.take(reader.readNumber<quint32>());
+        for (quint32 chain = isKey ? reader.readNumber<quint32>() : 1;
+             chain > 0 && !reader.isAtEnd(); --chain) {
             if (version > 1)
-                text(); // its type
-            const QByteArrayView certificate = parts.take(parts.number<quint32>());
+                text(); // Skip the certificate type.
+            const QByteArrayView certificate = reader.take(reader.readNumber<quint32>());
             if (isWanted)
-                return readCertificate(certificate); // the server's own comes first
+                return readCertificate(certificate); // A chain starts with the server certificate.
         }
     }
     return std::nullopt;

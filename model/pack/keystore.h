@@ -7,16 +7,19 @@
 
 namespace das {
 
-/// The certificate that a server shows its clients.
+/// The TLS certificate that a server presents to its clients.
 struct ServerCertificate {
-    QDateTime end;        ///< of its validity
-    bool isStock = false; ///< its private key lies in every pack: CN=localhost, O=WSO2
+    QDateTime expiryTime;
+    /// True for WSO2's default certificate (CN=localhost, O=WSO2), whose private key is included in
+    /// every product pack.
+    bool isStock = false;
 
     bool operator==(const ServerCertificate &) const = default;
 };
 
-/// Finds it beside the key of that name in a keystore of Java's own format, where certificates are
-/// not encrypted. std::nullopt where there is none, as in a PKCS #12 file.
+/// Returns the certificate of the private key `alias` in a JKS keystore. No password is needed
+/// because JKS does not encrypt certificates. Returns std::nullopt if there is no such key or the
+/// keystore has another format, such as PKCS #12.
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore,
                                                    const QString &alias);
 

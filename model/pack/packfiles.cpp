@@ -23,7 +23,8 @@ Result<PackDocument> readDocument(const PackSource &pack, const QString &path, D
     });
 }
 
-/// Of two lines with one key the last counts (facts: files, repeated elements).
+/// Returns the value of the property `key`. If the key is repeated, the last line wins
+/// (facts: files, repeated elements).
 HomeValue propertyIn(const PackDocument &document, const QString &key)
 {
     HomeValue value{.place = {document.file, 0}};
@@ -54,46 +55,48 @@ Place PackElement::place() const
 QList<PackElement> PackElement::all(const QString &path) const
 {
     QList<PackElement> found;
-    for (const int each : document->index.find(parseXmlPath(path).value_or(XmlPath()), id))
-        found.append({document, each});
+    for (const int elementId : document->index.find(parseXmlPath(path).value_or(XmlPath()), id))
+        found.append({document, elementId});
     return found;
 }
 
 HomeValue PackElement::value(const QString &path) const
 {
-    XmlPath way =
+    XmlPath xmlPath =
         path.startsWith(u'@') ? XmlPath{{}, path.mid(1)} : parseXmlPath(path).value_or(XmlPath());
-    QList<int> found = document->index.find(way, id);
+    QList<int> found = document->index.find(xmlPath, id);
     if (found.isEmpty()) {
-        while (found.isEmpty() && !way.steps.isEmpty())
-            found = document->index.find(way = way.parent(), id);
+        while (found.isEmpty() && !xmlPath.steps.isEmpty())
+            found = document->index.find(xmlPath = xmlPath.parent(), id);
         return {.place = PackElement{document, found.value(0, id)}.place()};
     }
-    // Of Axis2's parameters and Hadoop's properties the last counts, else the first (facts: files,
-    // repeated elements).
-    const bool isLast = path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
-    const PackElement one{document, isLast ? found.last() : found.first()};
-    const XmlElement &element = document->index.element(one.id);
-    for (const XmlAttribute &each : element.attributes) {
-        if (each.name == way.attribute)
-            return {each.value, {document->file, document->lines.at(each.span.begin)}, true};
-        if (way.attribute.isEmpty() && each.name.endsWith(":secretAlias"_L1))
-            return {{}, one.place(), true, each.value};
+    // If an element is repeated, the product uses the last Axis2 parameter or Hadoop property, but
+    // the first of any other element (facts: files, repeated elements).
+    const bool usesLastMatch =
+        path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
+    const PackElement match{document, usesLastMatch ? found.last() : found.first()};
+    const XmlElement &element = document->index.element(match.id);
+    for (const XmlAttribute &attribute : element.attributes) {
+        if (attribute.name == xmlPath.attribute)
+            return {
+                attribute.value, {document->file, document->lines.at(attribute.span.begin)}, true};
+        if (xmlPath.attribute.isEmpty() && attribute.name.endsWith(":secretAlias"_L1))
+            return {{}, match.place(), true, attribute.value};
     }
-    return way.attribute.isEmpty() ? HomeValue{element.text, one.place(), true}
-                                   : HomeValue{.place = one.place()};
+    return xmlPath.attribute.isEmpty() ? HomeValue{element.text, match.place(), true}
+                                       : HomeValue{.place = match.place()};
 }
 
-HomeValue PackFiles::value(const EditTemplate &place, const Facts &facts)
+HomeValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
 {
-    const PackDocument &file = document(place.path, place.kind, place.isOptional);
-    const QString at = fillPlaceholders(place.op.location, facts);
-    HomeValue value = place.kind == DocumentKind::Xml     ? PackElement{&file}.value(at)
-                      : place.kind == DocumentKind::Shell ? valueInScript(file, place.op)
-                                                          : propertyIn(file, at);
+    const PackDocument &file = document(setting.path, setting.kind, setting.isOptional);
+    const QString location = fillPlaceholders(setting.op.location, facts);
+    HomeValue value = setting.kind == DocumentKind::Xml     ? PackElement{&file}.value(location)
+                      : setting.kind == DocumentKind::Shell ? valueInScript(file, setting.op)
+                                                            : propertyIn(file, location);
     if (!value.isThere)
-        value.text = place.op.defaultValue.value_or(QString());
-    if (place.isTrimmed)
+        value.text = setting.op.defaultValue.value_or(QString());
+    if (setting.isTrimmed)
         value.text = value.text.trimmed();
     return value;
 }
@@ -101,8 +104,8 @@ HomeValue PackFiles::value(const EditTemplate &place, const Facts &facts)
 HomeValue PackFiles::value(const QString &id)
 {
     const auto found = std::ranges::find_if(
-        m_profile.places, [&id](const EditTemplate &place) { return place.op.id == id; });
-    return found == m_profile.places.end() ? HomeValue() : value(*found);
+        m_profile.settings, [&id](const EditTemplate &setting) { return setting.op.id == id; });
+    return found == m_profile.settings.end() ? HomeValue() : value(*found);
 }
 
 PackElement PackFiles::xml(const QString &file)
@@ -112,8 +115,8 @@ PackElement PackFiles::xml(const QString &file)
 
 const PackDocument &PackFiles::document(const QString &path, DocumentKind kind, bool isOptional)
 {
-    if (const auto known = m_documents.find(path); known != m_documents.end())
-        return known->second;
+    if (const auto cached = m_documents.find(path); cached != m_documents.end())
+        return cached->second;
     const Result<PackDocument> read = readDocument(m_pack, path, kind);
     if (!read && !isOptional && !m_error)
         m_error = read.error();
@@ -131,22 +134,22 @@ QStringList PackFiles::dataSourceFiles() const
     return files;
 }
 
-QStringList PackFiles::edited()
+QStringList PackFiles::editedFiles()
 {
     NodePlan node;
     node.portOffset = m_profile.traits.portOffset;
     const Facts facts = factsFor(m_profile, {}, node);
     QStringList paths;
-    for (const EditTemplate &place : m_profile.places) {
-        if (!place.stock || paths.contains(place.path))
+    for (const EditTemplate &setting : m_profile.settings) {
+        if (!setting.stockValue || paths.contains(setting.path))
             continue;
-        const HomeValue found = value(place, facts);
+        const HomeValue found = value(setting, facts);
         const QString text = found.text.trimmed();
-        const QString stock = fillPlaceholders(*place.stock, facts);
+        const QString stock = fillPlaceholders(*setting.stockValue, facts);
         const bool isStock =
             stock.endsWith(u'*') ? text.startsWith(stock.chopped(1)) : text == stock;
         if (found.isThere && (!found.alias.isEmpty() || !(text.isEmpty() || isStock)))
-            paths.append(place.path);
+            paths.append(setting.path);
     }
     return paths;
 }

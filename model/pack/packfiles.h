@@ -10,15 +10,18 @@
 
 namespace das {
 
-/// A value as the product reads it.
+/// The value of a setting in a configuration file, as the product would read it.
 struct HomeValue {
     QString text = {};
-    Place place = {};     ///< where a missing one would be looked for
-    bool isThere = false; ///< else `text` is what the product takes then
-    QString alias = {};   ///< in Secure Vault; then `text` is empty (facts: vault, secure vault)
+    /// The file and line of the value or, if it is missing, of the place where it is expected.
+    Place place = {};
+    /// True if the file contains the setting. Otherwise `text` is the product's default value.
+    bool isThere = false;
+    /// The Secure Vault alias of the value. If set, `text` is empty (facts: vault, secure vault).
+    QString alias = {};
 };
 
-/// A file of a pack; empty if it is missing or cannot be read.
+/// A parsed configuration file. Only `file` is set if the file is missing or unreadable.
 struct PackDocument {
     QString file;
     SourceText source = {};
@@ -26,18 +29,20 @@ struct PackDocument {
     LineTable lines{{}};
 };
 
-/// An element of an XML file, or with -1 the file itself. Paths (xmlpath.h) begin below it.
+/// An element of an XML file, or the whole document if `id` is -1. The paths that its functions
+/// take (see xmlpath.h) are relative to the element.
 struct PackElement {
     const PackDocument *document = nullptr;
     int id = -1;
 
     Place place() const;
     QList<PackElement> all(const QString &path) const;
-    /// Also of "@name", its own attribute.
+    /// Returns the text or attribute at `path`. "@name" selects an attribute of this element.
     HomeValue value(const QString &path) const;
 };
 
-/// Reads the files of a pack or home as the product does, each when it is first asked for.
+/// Reads settings from a product pack or installation folder by the same rules as the product.
+/// Each file is parsed on first use and then cached.
 class PackFiles {
 public:
     PackFiles(const PackSource &pack, const ProductProfile &profile)
@@ -46,18 +51,21 @@ public:
     {
     }
 
-    /// What stands at a place of the profile; `facts` fill in the names on the way there.
-    HomeValue value(const EditTemplate &place, const Facts &facts = {});
+    /// Returns the current value of a profile setting. `facts` fill the placeholders in its
+    /// location.
+    HomeValue value(const EditTemplate &setting, const Facts &facts = {});
+    /// Returns the value of the profile setting `id`, or an empty value if the ID is unknown.
     HomeValue value(const QString &id);
-    /// `file`: below the folder of the configuration.
+    /// Returns the XML document `file`, whose path is relative to the configuration folder.
     PackElement xml(const QString &file);
-    /// `path`: below the home.
+    /// Returns the parsed file at `path`, which is relative to the installation folder.
     const PackDocument &document(const QString &path, DocumentKind kind, bool isOptional = false);
-    /// Every *-datasources.xml, for xml(); the master's first (facts: files, datasource files).
+    /// Returns the *-datasources.xml files as paths for xml(), with master-datasources.xml first
+    /// (facts: files, datasource files).
     QStringList dataSourceFiles() const;
-    /// The files in which a place says something else than in every stock pack.
-    QStringList edited();
-    /// Of the first file that is not optional, and is there but cannot be read.
+    /// Returns the paths of the files in which a setting differs from its known original value.
+    QStringList editedFiles();
+    /// Returns the error of the first required file that exists but could not be read or parsed.
     const std::optional<Error> &error() const { return m_error; }
 
 private:

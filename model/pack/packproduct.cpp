@@ -16,15 +16,16 @@ namespace {
 const QString kVersionFile = u"bin/version.txt"_s;
 constexpr auto kIntegrator = "WSO2 Enterprise Integrator"_L1;
 
-/// Products whose analytics came to be built on Stream Processor.
-struct Successor {
+/// A product whose analytics is based on WSO2 Stream Processor from a given version on.
+struct StreamProcessorProduct {
     QLatin1StringView name;
-    QVersionNumber from;
+    QVersionNumber firstVersion;
 };
 
-const Successor kSuccessors[] = {{kIntegrator, {6, 4}},
-                                 {"WSO2 API Manager Analytics"_L1, {2, 6}},
-                                 {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
+const StreamProcessorProduct kStreamProcessorProducts[] = {
+    {kIntegrator, {6, 4}},
+    {"WSO2 API Manager Analytics"_L1, {2, 6}},
+    {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
 
 QString supportedProducts()
 {
@@ -41,15 +42,15 @@ QVersionNumber versionIn(const QString &versionLine)
     return QVersionNumber::fromString(word.startsWith(u'v') ? word.mid(1) : word);
 }
 
-/// Why there is no profile for a product that is near to those that have one (facts: versions,
-/// later products).
-QString reasonAgainst(const QString &versionLine)
+/// Returns a message that explains why the product in `versionLine` is not supported
+/// (facts: versions, later products).
+QString unsupportedReason(const QString &versionLine)
 {
-    for (const Successor &successor : kSuccessors) {
-        if (versionLine.startsWith(successor.name) && versionIn(versionLine) >= successor.from)
+    for (const StreamProcessorProduct &product : kStreamProcessorProducts) {
+        if (versionLine.startsWith(product.name) && versionIn(versionLine) >= product.firstVersion)
             return Text::tr(
                        "%1 is not supported: from version %2 on, it is based on Stream Processor")
-                .arg(versionLine, successor.from.toString());
+                .arg(versionLine, product.firstVersion.toString());
     }
     if (versionLine.startsWith("WSO2 Stream Processor"_L1))
         return Text::tr("%1, the successor of Data Analytics Server, is not supported")
@@ -67,15 +68,15 @@ QString reasonAgainst(const QString &versionLine)
     return Text::tr("\"%1\" does not contain Data Analytics Server").arg(versionLine);
 }
 
-/// Whether the build filled the line in: EI 6.0.0 came with "${product.name} v${product.version}",
-/// IS Analytics 5.3.0 with "v5.3.0-SNAPSHOT".
-bool saysItsVersion(const QString &versionLine)
+/// Returns whether `versionLine` names a release. It does not in EI 6.0.0, which shipped with
+/// "${product.name} v${product.version}", or in IS Analytics 5.3.0, which has "v5.3.0-SNAPSHOT".
+bool hasReleaseVersion(const QString &versionLine)
 {
     return !versionLine.contains("${"_L1) && !versionLine.contains("SNAPSHOT"_L1);
 }
 
-/// The version in the name of an OSGi bundle of the server: "4.4.2" of
-/// "org.wso2.carbon.core_4.4.2.jar"; empty if it is not there.
+/// Returns the version in an OSGi bundle's file name, such as "4.4.2" for
+/// "org.wso2.carbon.core_4.4.2.jar", or an empty string if the pack lacks the bundle.
 QString bundleVersion(const PackSource &pack, const QString &bundle)
 {
     const QRegularExpression pattern(u'^' + QRegularExpression::escape(bundle) +
@@ -89,8 +90,8 @@ QString bundleVersion(const PackSource &pack, const QString &bundle)
     return {};
 }
 
-/// The version of Carbon's kernel; empty if nothing tells it.
-QString kernelOf(const PackSource &pack)
+/// Returns the version of the Carbon kernel, or an empty string if it is unknown.
+QString kernelVersion(const PackSource &pack)
 {
     const QString version = bundleVersion(pack, u"org.wso2.carbon.core"_s);
     const auto line = pack.read(u"bin/wso2carbon-version.txt"_s);
@@ -99,11 +100,11 @@ QString kernelOf(const PackSource &pack)
     return versionIn(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// The profiles that fit a pack whose version line has no release in it. People rename the server
-/// in carbon.xml, so the name in that line counts too.
-QList<const ProductProfile *> profilesLike(const PackSource &pack, const QString &versionLine)
+/// Returns the profiles that match a pack by kernel version and product name. The name may be in
+/// carbon.xml or in `versionLine`, because administrators rename the server in carbon.xml.
+QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QString &versionLine)
 {
-    const QString kernel = kernelOf(pack);
+    const QString kernel = kernelVersion(pack);
     QList<const ProductProfile *> found;
     for (const ProductProfile &profile : builtInProfiles()) {
         const auto carbonXml = pack.read(profile.configuration + u"/carbon.xml"_s);
@@ -117,52 +118,56 @@ QList<const ProductProfile *> profilesLike(const PackSource &pack, const QString
     return found;
 }
 
-/// The profile of that version line. What was told is looked at first: reading all profiles takes
-/// longer than most verbs.
-const ProductProfile *profileOf(const QString &versionLine, const QString &told)
+/// Returns the profile for `versionLine`, or nullptr. The profile `preferredId` is tried first,
+/// because loading all profiles takes longer than most commands do.
+const ProductProfile *findProfile(const QString &versionLine, const QString &preferredId)
 {
-    const ProductProfile *likely = profileById(told);
-    if (likely != nullptr && likely->versionLine == versionLine)
-        return likely;
+    const ProductProfile *preferred = profileById(preferredId);
+    if (preferred != nullptr && preferred->versionLine == versionLine)
+        return preferred;
     const auto found =
         std::ranges::find(builtInProfiles(), versionLine, &ProductProfile::versionLine);
     return found == builtInProfiles().end() ? nullptr : &*found;
 }
 
-/// Of those that a pack may be, the one that was told or that its folder is named by.
-const ProductProfile *choice(const QList<const ProductProfile *> &candidates, const QString &told,
-                             const QString &place)
+/// Returns the candidate with the ID `preferredId`, or else one whose ID occurs in `packPath`, or
+/// else the only candidate. Returns nullptr if the choice is ambiguous.
+const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candidates,
+                                    const QString &preferredId, const QString &packPath)
 {
-    const auto chosen = std::ranges::find(candidates, told, &ProductProfile::id);
+    const auto chosen = std::ranges::find(candidates, preferredId, &ProductProfile::id);
     if (chosen != candidates.end())
         return *chosen;
-    const auto named = std::ranges::find_if(
-        candidates, [&place](const ProductProfile *any) { return place.contains(any->id); });
+    const auto named =
+        std::ranges::find_if(candidates, [&packPath](const ProductProfile *candidate) {
+            return packPath.contains(candidate->id);
+        });
     if (named != candidates.end())
         return *named;
     return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
-Result<bool> packHolds(const PackSource &pack, const QString &path)
+Result<bool> packContains(const PackSource &pack, const QString &path)
 {
     return pack.read(path).map(
         [](const std::optional<PackFile> &file) { return file.has_value(); });
 }
 
-/// Every folder of an Enterprise Integrator has its version line: a pack of the integrator alone,
-/// and wso2/analytics itself (facts: versions, folders). Empty if the server is there.
-Result<QString> whatIsLacking(const PackSource &pack, const ProductProfile &profile)
+/// Returns a message if the pack lacks the analytics server, and an empty string otherwise. The
+/// version line is no proof, because an integrator-only pack of Enterprise Integrator and the
+/// subfolder wso2/analytics have the same one (facts: versions, folders).
+Result<QString> missingServerReason(const PackSource &pack, const ProductProfile &profile)
 {
     const QString carbonXml = profile.configuration + u"/carbon.xml"_s;
-    const Result<bool> isThere = packHolds(pack, carbonXml);
-    if (!isThere)
-        return tl::unexpected(isThere.error());
-    if (*isThere)
+    const Result<bool> hasCarbonXml = packContains(pack, carbonXml);
+    if (!hasCarbonXml)
+        return tl::unexpected(hasCarbonXml.error());
+    if (*hasCarbonXml)
         return QString();
     if (!profile.versionLine.startsWith(kIntegrator))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
-    const Result<bool> isAnalytics = packHolds(pack, u"conf/analytics/analytics-config.xml"_s);
+    const Result<bool> isAnalytics = packContains(pack, u"conf/analytics/analytics-config.xml"_s);
     if (!isAnalytics)
         return tl::unexpected(isAnalytics.error());
     return *isAnalytics ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
@@ -173,7 +178,7 @@ Result<QString> whatIsLacking(const PackSource &pack, const ProductProfile &prof
 
 } // namespace
 
-Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told)
+Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &preferredId)
 {
     const Result<std::optional<PackFile>> file = pack.read(kVersionFile);
     if (!file)
@@ -181,7 +186,7 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told
     if (!*file)
         return fail(Text::tr("is missing: choose the folder that contains bin"),
                     pack.describe(kVersionFile));
-    constexpr qsizetype kMaxLineLength = 200; // it is repeated in what the user is told
+    constexpr qsizetype kMaxLineLength = 200; // The line is quoted in error messages.
     const QByteArray start = (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxLineLength));
     const QByteArray firstLine = start.first((start + '\n').indexOf('\n'));
     RecognisedPack recognised{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
@@ -191,9 +196,10 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told
         recognised.reason = Text::tr("%1. Supported are: %2.").arg(cause, supportedProducts());
         return recognised;
     };
-    if (!saysItsVersion(recognised.versionLine)) {
-        const QList<const ProductProfile *> candidates = profilesLike(pack, recognised.versionLine);
-        recognised.profile = choice(candidates, told, pack.describe(kVersionFile));
+    if (!hasReleaseVersion(recognised.versionLine)) {
+        const QList<const ProductProfile *> candidates =
+            matchingProfiles(pack, recognised.versionLine);
+        recognised.profile = chooseProfile(candidates, preferredId, pack.describe(kVersionFile));
         if (recognised.profile != nullptr)
             return recognised;
         for (const ProductProfile *candidate : candidates)
@@ -202,14 +208,14 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told
             return refuse(Text::tr("the version of this pack is unknown; it may be %1")
                               .arg(recognised.candidates.join(u", "_s)));
     }
-    const ProductProfile *found = profileOf(recognised.versionLine, told);
+    const ProductProfile *found = findProfile(recognised.versionLine, preferredId);
     if (found == nullptr)
-        return refuse(reasonAgainst(recognised.versionLine));
-    const Result<QString> lacking = whatIsLacking(pack, *found);
-    if (!lacking)
-        return tl::unexpected(lacking.error());
-    if (!lacking->isEmpty())
-        return refuse(*lacking);
+        return refuse(unsupportedReason(recognised.versionLine));
+    const Result<QString> missingReason = missingServerReason(pack, *found);
+    if (!missingReason)
+        return tl::unexpected(missingReason.error());
+    if (!missingReason->isEmpty())
+        return refuse(*missingReason);
     recognised.profile = found;
     return recognised;
 }

@@ -7,19 +7,25 @@
 
 namespace das {
 
-/// What a pack says of itself (facts: versions, recognition).
+/// The product and version that were detected in a pack (facts: versions, recognition).
 struct RecognisedPack {
-    QString versionLine;                     ///< first line of bin/version.txt
-    const ProductProfile *profile = nullptr; ///< nullptr: not supported, or not known which
-    QStringList candidates; ///< ids of the products that it may be, where it does not say which
-    QString cause;          ///< why there is no profile
-    QString reason;         ///< the cause, and what is supported
+    /// The first line of bin/version.txt.
+    QString versionLine;
+    /// The matching profile, or nullptr if the product is unsupported or ambiguous.
+    const ProductProfile *profile = nullptr;
+    /// The IDs of the possible profiles if the version is ambiguous.
+    QStringList candidates;
+    /// A short message that explains why `profile` is nullptr.
+    QString cause;
+    /// The message in `cause`, followed by the list of supported products.
+    QString reason;
 };
 
-/// Recognises the product and version by bin/version.txt; where the build left its placeholders or
-/// a SNAPSHOT there, by the kernel's version, the name in carbon.xml and the folder's name. Of
-/// several that it may be then, `told` is taken, the id of a profile. Fails where there is no
-/// bin/version.txt or it cannot be read.
-Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told = {});
+/// Detects the product and version from bin/version.txt. Fails if that file is missing or a needed
+/// file cannot be read. An unsupported product is not a failure.
+///
+/// If the file contains build placeholders or "SNAPSHOT", the kernel version, the name in
+/// carbon.xml and the folder name decide. Among several matches, the profile `preferredId` wins.
+Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &preferredId = {});
 
 } // namespace das

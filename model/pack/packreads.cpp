@@ -4,27 +4,28 @@
 
 namespace das {
 
-bool PackReads::turnTo(const PackSource &pack)
+bool PackReads::setPack(const PackSource &pack)
 {
-    const bool isSame = m_pack != nullptr && isLike(pack);
+    const bool isSame = m_pack != nullptr && matchesCache(pack);
     m_pack = &pack;
     if (!isSame) {
         m_files.clear();
-        m_names.clear();
+        m_fileNames.clear();
     }
     return isSame;
 }
 
-bool PackReads::isLike(const PackSource &pack) const
+bool PackReads::matchesCache(const PackSource &pack) const
 {
     return std::all_of(m_files.constKeyValueBegin(), m_files.constKeyValueEnd(),
-                       [&pack](const auto &known) {
-                           const Result<std::optional<PackFile>> file = pack.read(known.first);
-                           return file && known.second && *file == *known.second;
+                       [&pack](const auto &cached) {
+                           const Result<std::optional<PackFile>> file = pack.read(cached.first);
+                           return file && cached.second && *file == *cached.second;
                        }) &&
-           std::all_of(
-               m_names.constKeyValueBegin(), m_names.constKeyValueEnd(),
-               [&pack](const auto &known) { return pack.fileNames(known.first) == known.second; });
+           std::all_of(m_fileNames.constKeyValueBegin(), m_fileNames.constKeyValueEnd(),
+                       [&pack](const auto &cached) {
+                           return pack.fileNames(cached.first) == cached.second;
+                       });
 }
 
 Result<std::optional<PackFile>> PackReads::read(const QString &path) const
@@ -36,9 +37,9 @@ Result<std::optional<PackFile>> PackReads::read(const QString &path) const
 
 QStringList PackReads::fileNames(const QString &folder) const
 {
-    if (!m_names.contains(folder))
-        m_names.insert(folder, m_pack->fileNames(folder));
-    return m_names[folder];
+    if (!m_fileNames.contains(folder))
+        m_fileNames.insert(folder, m_pack->fileNames(folder));
+    return m_fileNames[folder];
 }
 
 } // namespace das

@@ -6,13 +6,13 @@
 
 namespace das {
 
-/// Reads one pack after the other and knows what was read. Homes that came from one pack are alike,
-/// so what was computed from the first holds for the next.
+/// A PackSource that caches all reads from another one. Installation folders that come from one
+/// product pack are usually identical, so results computed for one can be reused for the next.
 class PackReads final : public PackSource {
 public:
-    /// Reads from `pack` from now on, and refers to it. True if all that was read so far is the
-    /// same there; else that is forgotten.
-    bool turnTo(const PackSource &pack);
+    /// Switches to `pack`, which must outlive its use here. Returns true if everything read so far
+    /// is identical in `pack`. Otherwise clears the cache and returns false.
+    bool setPack(const PackSource &pack);
     const PackSource &pack() const { return *m_pack; }
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
@@ -20,11 +20,11 @@ public:
     QString describe(const QString &path) const override { return m_pack->describe(path); }
 
 private:
-    bool isLike(const PackSource &pack) const;
+    bool matchesCache(const PackSource &pack) const;
 
     const PackSource *m_pack = nullptr;
     mutable QHash<QString, Result<std::optional<PackFile>>> m_files;
-    mutable QHash<QString, QStringList> m_names; ///< by folder
+    mutable QHash<QString, QStringList> m_fileNames; ///< File names, keyed by folder.
 };
 
 } // namespace das

@@ -16,7 +16,7 @@
 #include <algorithm>
 #include <utility>
 
-// Q_INIT_RESOURCE declares a function of the global namespace.
+// Q_INIT_RESOURCE must be used outside any namespace.
 static void initSamplePackResource()
 {
     Q_INIT_RESOURCE(samplepack);
@@ -61,13 +61,13 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
     const QFileInfo info(file);
     if (!info.exists() && !info.isSymLink())
         return std::optional<PackFile>();
-    const QString inside = m_canonicalRoot == u"/"_s ? m_canonicalRoot : m_canonicalRoot + u'/';
-    if (!info.canonicalFilePath().startsWith(inside))
+    const QString rootPrefix = m_canonicalRoot == u"/"_s ? m_canonicalRoot : m_canonicalRoot + u'/';
+    if (!info.canonicalFilePath().startsWith(rootPrefix))
         return fail(
             Text::tr("is a symbolic link to outside the product pack; replace it with the file"),
             file);
     struct stat status {};
-    // Asked before it is opened: opening a named pipe would wait for ever.
+    // Check the file type first, because opening a named pipe would block.
     if (::stat(QFile::encodeName(file).constData(), &status) != 0 || !S_ISREG(status.st_mode))
         return fail(Text::tr("is not a regular file; replace it with the original file"), file);
     if (status.st_size > kMaxFileLength)
@@ -80,7 +80,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
     });
 }
 
-/// The pack compiled into the program. Resources have no mode of their own.
+/// The sample pack in the Qt resources. File modes are derived from the file names.
 class ResourcePack : public PackSource {
 public:
     Result<std::optional<PackFile>> read(const QString &path) const override
@@ -128,7 +128,7 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
     if (!info.exists())
         return fail(Text::tr("does not exist: choose the zip from WSO2, or its unpacked folder"),
                     path);
-    // Opening a named pipe would wait for ever.
+    // Reject special files, because opening a named pipe would block.
     if (!info.isDir() && !info.isFile())
         return fail(
             Text::tr("is a pipe or a device: choose the zip from WSO2, or its unpacked folder"),
@@ -162,15 +162,17 @@ QStringList samplePackFiles()
 
 bool isPathBelow(const QString &path)
 {
-    const auto isOdd = [](QChar c) { return c.unicode() < u' ' || c == u'\x7f' || c == u'\\'; };
-    if (std::ranges::any_of(path, isOdd))
+    const auto isForbidden = [](QChar c) {
+        return c.unicode() < u' ' || c == u'\x7f' || c == u'\\';
+    };
+    if (std::ranges::any_of(path, isForbidden))
         return false;
-    // A pack has a thousand of them: without lists of parts.
+    // This runs for every zip entry, so QStringTokenizer is used to avoid allocating a list.
     for (const QStringView part : QStringTokenizer(path, u'/')) {
         if (part.isEmpty() || part == u"." || part == u"..")
             return false;
     }
-    // "C:" at the start would be a drive where the bundle is unpacked on Windows.
+    // Reject a leading "C:", which is a drive letter if the node bundle is unpacked on Windows.
     return !(path.size() > 1 && path[1] == u':');
 }
 

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Provides read-only access to a product pack or installation folder, whether it is a zip, a
+/// folder or a snapshot. change/, import/ and export/ read the product's files through PackSource.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -13,44 +17,41 @@ namespace das {
 
 struct PackFile {
     QByteArray bytes;
-    int mode = 0644; ///< Unix permission bits
+    int mode = 0644; ///< The Unix permission bits.
 
     bool operator==(const PackFile &) const = default;
 };
 
-/// A pack or a home to read from. Paths are relative to the pack's root, with "/".
+/// A product pack or installation folder to read from. Paths are relative to its root and use "/".
 class PackSource {
 public:
     virtual ~PackSource() = default;
-    /// std::nullopt if the pack has no such file.
+    /// Returns a file, or std::nullopt if it does not exist. Fails if it cannot be read safely.
     virtual Result<std::optional<PackFile>> read(const QString &path) const = 0;
-    /// The names of the files in a folder, without those of its sub-folders; empty if there is
-    /// none.
+    /// Returns the names of the files directly in `folder`, or an empty list if it does not exist.
     virtual QStringList fileNames(const QString &folder) const = 0;
-    /// How an error names a file of the pack.
+    /// Returns the full name of the file at `path` for use in messages.
     virtual QString describe(const QString &path) const = 0;
 };
 
-/// Opens a folder, a zip or a snapshot. In a zip with one top folder (as the packs have) that
-/// folder is the root; the same for a folder that holds just the unpacked one. Refuses entries that
-/// leave the pack.
+/// Opens a folder, zip or snapshot file. If a zip or folder contains only one top-level folder,
+/// that folder becomes the root. Fails if `path` is not a readable pack or has unsafe zip entries.
 Result<std::unique_ptr<PackSource>> openPack(const QString &path);
 
-/// The product of the sample pack.
+/// The ID of the product profile that matches the sample pack.
 inline const QString kSamplePackProduct = u"wso2das-3.0.0"_s;
 
-/// The sample pack that is compiled into the program: short files of our own with the structure of
-/// the product's.
+/// Returns the built-in sample pack, which has short stand-in files in the product's layout.
 std::unique_ptr<PackSource> samplePack();
 
-/// The paths of all its files, in order.
+/// Returns the sorted paths of all files in the sample pack.
 QStringList samplePackFiles();
 
-/// Whether `path` stays below the folder it is taken against: relative, with "/", and without
-/// empty, "." or ".." parts and control characters.
+/// Returns whether `path` is a relative path that cannot leave its base folder. It must have no
+/// empty, "." or ".." components, backslashes, control characters or drive letter.
 bool isPathBelow(const QString &path);
 
-/// What is missing where neither `path` nor the one folder in it is a pack.
+/// Returns the error for a zip or folder at `path` in which bin/version.txt was not found.
 tl::unexpected<Error> failNoPackRoot(const QString &path);
 
 } // namespace das

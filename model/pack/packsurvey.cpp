@@ -17,20 +17,21 @@ namespace das {
 
 namespace {
 
-bool holds(const PackSource &pack, const QString &path)
+bool containsFile(const PackSource &pack, const QString &path)
 {
     return pack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1));
 }
 
-/// The bytes of a file that is there and can be read.
+/// Returns the content of a file, or std::nullopt if it is missing or unreadable.
 std::optional<QByteArray> bytesOf(const PackSource &pack, const QString &path)
 {
     const Result<std::optional<PackFile>> file = pack.read(path);
     return file && file->has_value() ? std::optional((*file)->bytes) : std::nullopt;
 }
 
-/// "wso2/analytics/wso2carbon.pid": beside the launcher's folder.
-QString besideLauncher(const ProductProfile &profile, const QString &name)
+/// Returns the path of `name` in the parent of the launcher's bin folder, such as
+/// "wso2/analytics/wso2carbon.pid".
+QString pathInServerFolder(const ProductProfile &profile, const QString &name)
 {
     const QString folder = profile.launcher.section(u'/', 0, -3);
     return folder.isEmpty() ? name : folder + u'/' + name;
@@ -40,40 +41,42 @@ QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
 {
     QStringList missing;
     for (const FileTemplate &file : profile.files) {
-        if (!file.optional && !missing.contains(file.path) && !holds(pack, file.path))
+        if (!file.optional && !missing.contains(file.path) && !containsFile(pack, file.path))
             missing.append(file.path);
     }
     return missing;
 }
 
-/// The server reads every *-datasources.xml, whatever stands before the hyphen.
-QList<DataSourcesCopy> copiesOfDataSources(PackFiles &files, const ProductProfile &profile)
+/// Returns the datasource files that are invalid or repeat a datasource. The server loads every
+/// *-datasources.xml file, including backup copies.
+QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
+                                                        const ProductProfile &profile)
 {
     QStringList names = files.dataSourceFiles();
-    // A copy repeats what the files that the plan changes define.
+    // Read the profile's own files first, so that duplicates are attributed to the other files.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
         return std::ranges::count(profile.files, profile.configuration + u'/' + name,
                                   &FileTemplate::path) > 0;
     });
-    QList<DataSourcesCopy> copies;
+    QList<InvalidDatasourceFile> invalidDatasourceFiles;
     QSet<QString> defined;
     for (const QString &name : std::as_const(names)) {
         const PackElement file = files.xml(name);
         QStringList repeated;
-        for (const PackElement &each :
+        for (const PackElement &datasource :
              file.all(u"/datasources-configuration/datasources/datasource"_s)) {
-            const QString source = each.value(u"/name"_s).text.trimmed();
+            const QString source = datasource.value(u"/name"_s).text.trimmed();
             if (defined.contains(source) && !repeated.contains(source))
                 repeated.append(source);
             defined.insert(source);
         }
         if (file.document->index.elements().isEmpty() || !repeated.isEmpty())
-            copies.append({name.section(u'/', -1), repeated});
+            invalidDatasourceFiles.append({name.section(u'/', -1), repeated});
     }
-    return copies;
+    return invalidDatasourceFiles;
 }
 
-QStringList sectionsWithoutInsert(PackFiles &files)
+QStringList findDatabasesWithoutInsertQuery(PackFiles &files)
 {
     QStringList names;
     for (const PackElement &section :
@@ -95,41 +98,43 @@ std::optional<NodeIdFile> nodeIdOf(const PackSource &pack, const ProductProfile 
     return std::nullopt;
 }
 
-/// The sender and the server of output-event-adapters.xml.
-QString mailOf(PackFiles &files)
+/// Returns "SENDER, SMTP HOST" from output-event-adapters.xml, or an empty string if the sender is
+/// missing or still the default.
+QString mailSenderAndHost(PackFiles &files)
 {
     const QString sender = files.value(u"mail.from"_s).text;
     const bool isStock = sender.isEmpty() || sender == "abcd@gmail.com"_L1;
     return isStock ? QString() : sender + u", "_s + files.value(u"mail.host"_s).text;
 }
 
-/// What everybody knows who has a pack: the administrator's password and the server's key.
-void lookAtSecrets(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
-                   PackSurvey &survey)
+/// Records whether the default passwords are still in use, and reads the server certificate.
+void surveyCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
+                       PackSurvey &survey)
 {
-    survey.hasStockAdministrator = files.value(u"admin.password"_s).text == "admin"_L1;
+    survey.hasStockAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
     survey.hasStockKeyPassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
     const QString home = u"${carbon.home}/"_s;
     if (const QString keystore = files.value(u"keystore.location"_s).text;
         keystore.startsWith(home))
-        survey.certificate =
-            serverCertificate(bytesOf(pack, besideLauncher(profile, keystore.sliced(home.size())))
-                                  .value_or(QByteArray()),
-                              files.value(u"keystore.alias"_s).text);
+        survey.certificate = serverCertificate(
+            bytesOf(pack, pathInServerFolder(profile, keystore.sliced(home.size())))
+                .value_or(QByteArray()),
+            files.value(u"keystore.alias"_s).text);
 }
 
-/// What wso2carbon.pid says; 0 if that is no number.
+/// Returns the process ID in wso2carbon.pid, 0 if it is not a number, or std::nullopt if the file
+/// cannot be read.
 std::optional<qint64> processIdOf(const PackSource &pack, const ProductProfile &profile)
 {
-    const auto text = bytesOf(pack, besideLauncher(profile, u"wso2carbon.pid"_s));
+    const auto text = bytesOf(pack, pathInServerFolder(profile, u"wso2carbon.pid"_s));
     return text ? std::optional(text->trimmed().toLongLong()) : std::nullopt;
 }
 
 } // namespace
 
-qint64 runningServer(const PackSource &pack, const ProductProfile &profile)
+qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile)
 {
-    return serverOf(pack.describe(besideLauncher(profile, u"wso2carbon.pid"_s)));
+    return readServerPid(pack.describe(pathInServerFolder(profile, u"wso2carbon.pid"_s)));
 }
 
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
@@ -138,30 +143,30 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     PackSurvey survey;
     survey.productId = profile.id;
     survey.missing = missingFiles(pack, profile);
-    survey.edited = files.edited();
-    survey.holdsBundle = holds(pack, u"das-setup/manifest.json"_s);
+    survey.edited = files.editedFiles();
+    survey.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
     survey.nodeId = nodeIdOf(pack, profile);
     survey.processId = processIdOf(pack, profile);
-    survey.isRunning = runningServer(pack, profile) != 0;
+    survey.isRunning = serverProcessId(pack, profile) != 0;
     const QString hazelcastXml = profile.configuration + u"/etc/hazelcast.xml"_s;
-    if (profile.traits.hazelcastXml && holds(pack, hazelcastXml))
+    if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastXml))
         survey.hazelcastXml = hazelcastXml;
-    survey.copies = copiesOfDataSources(files, profile);
-    survey.withoutInsert = sectionsWithoutInsert(files);
-    survey.mail = mailOf(files);
+    survey.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
+    survey.databasesWithoutInsertQuery = findDatabasesWithoutInsertQuery(files);
+    survey.mail = mailSenderAndHost(files);
     survey.hasQuorum = files.value(u"quorum.enabled"_s).text == "true"_L1;
     const QString config = files.value(u"registry.config.instance"_s).text;
-    survey.hasOneRegistry =
+    survey.mountsShareInstance =
         !config.isEmpty() && config == files.value(u"registry.governance.instance"_s).text;
-    lookAtSecrets(pack, profile, files, survey);
+    surveyCredentials(pack, profile, files, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
             survey.drivers.insert(type->name, name);
     }
-    // Named as in puppet-das (facts: subversion, client libraries).
+    // The jar names follow WSO2's puppet-das module (facts: subversion, client libraries).
     survey.libraries = pack.fileNames(profile.driverFolder);
     survey.libraries.removeIf([](const QString &name) { return !name.endsWith(".jar"_L1); });
-    // What the server has made of a plain jar has a name with underscores.
+    // Exclude svnkit_*_1.0.0.jar, an OSGi bundle that the server generates from a plain jar.
     static const QRegularExpression svnKit(u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
                                            QRegularExpression::CaseInsensitiveOption);
     if (!pack.fileNames(profile.bundleFolder).filter(svnKit).isEmpty())
@@ -172,7 +177,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
 bool isConfigured(const QString &path, const ProductProfile &profile)
 {
     const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
-    return pack && !PackFiles(**pack, profile).edited().isEmpty();
+    return pack && !PackFiles(**pack, profile).editedFiles().isEmpty();
 }
 
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product)

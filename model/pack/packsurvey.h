@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Inspects product packs and installation folders for anything that affects a cluster, such as
+/// edited files, a running server or default passwords. validate/ turns the results into issues.
+
 #include "pack/jars.h"
 #include "pack/keystore.h"
 #include "pack/packsource.h"
@@ -15,16 +19,16 @@
 
 namespace das {
 
-/// A *-datasources.xml that the server reads and that keeps it from loading any: it defines a data
-/// source again that another file defines already, or is no XML (facts: files, datasource files).
-struct DataSourcesCopy {
-    QString file;         ///< its name in the folder of the datasources
-    QStringList repeated; ///< the names of the datasources; empty: the file cannot be read
+/// A *-datasources.xml file that prevents the server from loading any datasource, because it
+/// repeats a datasource of another file or is not valid XML (facts: files, datasource files).
+struct InvalidDatasourceFile {
+    QString file;         ///< The file name, without its folder.
+    QStringList repeated; ///< The duplicate datasource names. Empty if the file is unreadable.
 
-    bool operator==(const DataSourcesCopy &) const = default;
+    bool operator==(const InvalidDatasourceFile &) const = default;
 };
 
-/// The file of a node's id (facts: event store, node id), where the version has one.
+/// The path and content of the file that stores the index node ID (facts: event store, node id).
 struct NodeIdFile {
     QString path;
     QByteArray id;
@@ -32,61 +36,77 @@ struct NodeIdFile {
     bool operator==(const NodeIdFile &) const = default;
 };
 
-/// What lies in a pack or a home that a cluster should know of. It is read once; rules judge it
-/// with every state of the plan.
+/// The result of inspecting a product pack or installation folder. It is computed once, so that
+/// the validation rules can run after every plan change without reading files.
 struct PackSurvey {
     QString path;
-    QString problem;          ///< why it is no pack of a supported product; empty: it is one
-    QString productId;        ///< of the profile that recognised it
-    QStringList missing;      ///< files that nodes need changed and that are not there
-    QStringList edited;       ///< files that say something else than in every stock pack
-    bool holdsBundle = false; ///< das-setup/ of a bundle was unpacked here
+    /// Explains why `path` is not a pack of a supported product. Empty if it is one.
+    QString problem;
+    /// The ID of the matching product profile.
+    QString productId;
+    /// The paths of the files that the profile must edit but that do not exist.
+    QStringList missing;
+    /// The paths of the files in which a setting differs from its original value.
+    QStringList edited;
+    /// True if a node bundle was unpacked here, that is, das-setup/manifest.json exists.
+    bool containsNodeBundle = false;
     std::optional<NodeIdFile> nodeId;
-    std::optional<qint64> processId; ///< what wso2carbon.pid says; 0 if that is no number
-    bool isRunning = false;          ///< a process of this machine has that id
-    QString hazelcastXml;            ///< its path, where the version reads it
-    QList<DataSourcesCopy> copies;   ///< of datasources
-    QStringList withoutInsert;       ///< sections of rdbms-config.xml that cannot write a record
-    /// Who sends e-mails, and by which server: "das@a.example, smtp.a.example"; empty as it comes.
+    /// The process ID in wso2carbon.pid, if the file exists. It is 0 if the content is invalid.
+    std::optional<qint64> processId;
+    /// True if the server with that process ID is running on this computer.
+    bool isRunning = false;
+    /// The path of hazelcast.xml if the file exists and the product version reads it.
+    QString hazelcastXml;
+    /// The datasource files that are invalid or repeat a datasource.
+    QList<InvalidDatasourceFile> invalidDatasourceFiles;
+    /// The database names in rdbms-config.xml that have neither an insert nor a merge query.
+    QStringList databasesWithoutInsertQuery;
+    /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
+    /// is not configured.
     QString mail;
-    bool hasQuorum = false;             ///< static-quorum is on (facts: clustering, split brain)
-    bool hasOneRegistry = false;        ///< both mounts lead to one database
-    bool hasStockAdministrator = false; ///< whose password is that of every pack
+    /// True if the static quorum is enabled (facts: clustering, split brain).
+    bool hasQuorum = false;
+    /// True if the config and governance registry mounts use the same remote instance.
+    bool mountsShareInstance = false;
+    /// True if the administrator still has the default password.
+    bool hasStockAdminPassword = false;
+    /// True if the keystore still has the default password.
     bool hasStockKeyPassword = false;
     std::optional<ServerCertificate> certificate;
-    /// The JDBC drivers where the version looks for them, by DatabaseType::name.
+    /// The file names of the JDBC drivers in the driver folder, keyed by DatabaseType::name.
     QMap<QString, QString> drivers;
-    /// The plain libraries, and SVNKit's bundle, where the server takes each: for missingSvnJars().
+    /// The file names of the jars in the driver folder, plus WSO2's SVNKit bundle if it is
+    /// installed. Pass them to missingSvnJars().
     QStringList libraries;
 
     bool operator==(const PackSurvey &) const = default;
     bool isUsable() const { return problem.isEmpty(); }
 };
 
-/// The packs of a plan that are within reach. What is not here was not looked at.
+/// The surveys of a plan's product pack and of those installation folders that are accessible.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    QHash<QString, PackSurvey> homes; ///< by NodePlan::filesPath()
-    JarSurveys jars{};                ///< on this machine
+    QHash<QString, PackSurvey> homes; ///< Keyed by NodePlan::filesPath().
+    JarSurveys jars{};                ///< The jars on this computer.
 
     bool operator==(const PackSurveys &) const = default;
 };
 
-/// The process of a server that runs from this home, by its wso2carbon.pid; 0 where none does.
-qint64 runningServer(const PackSource &pack, const ProductProfile &profile);
+/// Returns the process ID of the server that runs from this installation folder, or 0 if none does.
+qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 
-/// Looks through a pack of a known product. Reads files: not for the GUI thread.
+/// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
 
-/// Whether there is a home or a snapshot at that path, with files that are not those of a stock
-/// pack.
+/// Returns whether `path` can be opened as a pack and has settings that differ from the originals.
 bool isConfigured(const QString &path, const ProductProfile &profile);
 
-/// Opens the pack or home at `path`, recognises it, which may need to be told the plan's product,
-/// and looks through it. std::nullopt where there is nothing at that path.
+/// Opens, recognizes and inspects the pack at `path`. `product` is the profile ID to prefer if the
+/// version is ambiguous. Returns std::nullopt if `path` does not exist. Other failures are reported
+/// in PackSurvey::problem.
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product);
 
-/// Looks through those of the homes that are folders or snapshots on this computer.
+/// Inspects each path in `homes` that is a local folder or snapshot file. The keys are the paths.
 QHash<QString, PackSurvey> surveyHomes(const QStringList &homes, const QString &product);
 
 } // namespace das

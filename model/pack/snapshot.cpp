@@ -12,36 +12,39 @@ namespace das {
 
 namespace {
 
-const QByteArray kSnapshotHead = "das-setup-snapshot 1\n";
+const QByteArray kSnapshotHeader = "das-setup-snapshot 1\n";
 
-/// Takes the file that `line`, "SIZE PATH", announces at `at`, and moves `at` behind it.
-bool takeFile(const QByteArray &bytes, const QString &line, qsizetype &at, Snapshot &snapshot)
+/// Adds the file content at `offset` to `snapshot` and advances `offset` past it. `line` is the
+/// file's header, "SIZE PATH". Returns false if the size does not match the data.
+bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &offset,
+                    Snapshot &snapshot)
 {
     bool isNumber = false;
     const qsizetype size = line.section(u' ', 0, 0).toLongLong(&isNumber);
-    if (!isNumber || size < 0 || size >= bytes.size() - at || bytes[at + size] != '\n')
+    if (!isNumber || size < 0 || size >= bytes.size() - offset || bytes[offset + size] != '\n')
         return false;
     if (const QString path = line.section(u' ', 1); isPathBelow(path))
-        snapshot.files.insert(path, bytes.sliced(at, size));
-    at += size + 1;
+        snapshot.files.insert(path, bytes.sliced(offset, size));
+    offset += size + 1;
     return true;
 }
 
-/// The one that begins at `at`, which is moved behind it.
-std::optional<Snapshot> takeSnapshot(const QByteArray &bytes, qsizetype &at)
+/// Parses the snapshot at `offset` and advances `offset` past it. Returns std::nullopt if the
+/// snapshot is truncated or damaged.
+std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset)
 {
     Snapshot snapshot;
-    const qsizetype begin = at;
-    for (qsizetype end = 0; (end = bytes.indexOf('\n', at)) >= 0;) {
-        const QString line = QString::fromUtf8(bytes.sliced(at, end - at));
+    const qsizetype begin = offset;
+    for (qsizetype end = 0; (end = bytes.indexOf('\n', offset)) >= 0;) {
+        const QString line = QString::fromUtf8(bytes.sliced(offset, end - offset));
         const QString key = line.section(u' ', 0, 0);
         const QString value = line.section(u' ', 1);
-        at = end + 1;
+        offset = end + 1;
         if (key == "end"_L1) {
-            snapshot.bytes = bytes.sliced(begin, at - begin);
+            snapshot.bytes = bytes.sliced(begin, offset - begin);
             return snapshot;
         }
-        if (key == "file"_L1 && !takeFile(bytes, value, at, snapshot))
+        if (key == "file"_L1 && !parseFileEntry(bytes, value, offset, snapshot))
             break;
         if (key == "host"_L1)
             snapshot.host = value;
@@ -90,8 +93,8 @@ QString Snapshot::describe(const QString &path) const
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file)
 {
     QList<Snapshot> snapshots;
-    for (qsizetype at = 0; (at = bytes.indexOf(kSnapshotHead, at)) >= 0;) {
-        std::optional<Snapshot> snapshot = takeSnapshot(bytes, at);
+    for (qsizetype offset = 0; (offset = bytes.indexOf(kSnapshotHeader, offset)) >= 0;) {
+        std::optional<Snapshot> snapshot = parseSnapshot(bytes, offset);
         if (!snapshot)
             return fail(Text::tr("the snapshot is incomplete or was edited; create it again"),
                         file);
@@ -103,9 +106,10 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
 bool isSnapshotFile(const QString &path)
 {
     QFile file(path);
-    // Without its line end: one that a mail program has changed is a damaged snapshot.
+    // Ignore the line ending, so that a snapshot with converted line endings is reported as
+    // damaged.
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
-           file.read(kSnapshotHead.size() - 1) == kSnapshotHead.chopped(1);
+           file.read(kSnapshotHeader.size() - 1) == kSnapshotHeader.chopped(1);
 }
 
 Result<Snapshot> openSnapshot(const QString &path)
@@ -122,15 +126,16 @@ Result<Snapshot> openSnapshot(const QString &path)
                 path);
 }
 
-QSet<QString> placesOfSecrets(const QByteArray &file)
+QSet<QString> secretPlaceholdersIn(const QByteArray &file)
 {
-    static const QRegularExpression place(u"__kept_\\d+_\\d+__"_s);
-    QSet<QString> places;
+    static const QRegularExpression placeholder(u"__kept_\\d+_\\d+__"_s);
+    QSet<QString> placeholders;
     if (file.contains("__kept_")) {
-        for (const QRegularExpressionMatch &match : place.globalMatch(QString::fromLatin1(file)))
-            places.insert(match.captured());
+        for (const QRegularExpressionMatch &match :
+             placeholder.globalMatch(QString::fromLatin1(file)))
+            placeholders.insert(match.captured());
     }
-    return places;
+    return placeholders;
 }
 
 } // namespace das

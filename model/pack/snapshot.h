@@ -7,37 +7,46 @@
 
 namespace das {
 
-/// How the files of snapshots end.
+/// The file name extension of snapshots.
 inline const QString kSnapshotSuffix = u".snapshot"_s;
 
-/// The configuration of a node, as resources/scripts/snapshot.sh prints it there.
+/// A copy of a node's configuration, parsed from the output of resources/scripts/snapshot.sh.
 struct Snapshot final : PackSource {
-    QString host; ///< as it calls itself
+    /// The host name that the node itself reports.
+    QString host;
+    /// The installation folder on the node.
     QString home;
-    bool hasSecrets = false; ///< else places stand for them: placesOfSecrets()
+    /// True if passwords are included. Otherwise placeholders replace them: see
+    /// secretPlaceholdersIn().
+    bool hasSecrets = false;
     bool isRunning = false;
-    QStringList options; ///< "-DdisableIndexing=true" and its like, of the server that runs
-    QMap<QString, QByteArray>
-        files;        ///< by their paths below the home; without secrets, keystores have no keys
-    QStringList jars; ///< paths of files that are only listed
-    QByteArray bytes; ///< as it was printed
+    /// The Java options of the running server, such as "-DdisableIndexing=true".
+    QStringList options;
+    /// The file contents, keyed by path relative to the installation folder. Keystores contain no
+    /// private keys unless `hasSecrets` is true.
+    QMap<QString, QByteArray> files;
+    /// The paths of the files that are listed without their content.
+    QStringList jars;
+    /// The unparsed text of the snapshot.
+    QByteArray bytes;
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override;
     QString describe(const QString &path) const override;
 };
 
-/// All snapshots in what the script printed, whatever stands before them. Fails, naming `file`, on
-/// one that is cut off or damaged.
+/// Parses all snapshots in the output of snapshot.sh and skips any text before them. Fails if one
+/// is truncated or damaged. `file` is only used in the error.
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file);
 
-/// Whether that is a file, and begins as snapshots do.
+/// Returns whether `path` is a regular file that starts with the snapshot header.
 bool isSnapshotFile(const QString &path);
 
-/// The one snapshot in a file.
+/// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// What stands for secrets in a file of a snapshot. Only that file, on that node, can fill them.
-QSet<QString> placesOfSecrets(const QByteArray &file);
+/// Returns the placeholders that replace passwords in the content of a snapshot's file. They can
+/// only be resolved from the same file on the same node.
+QSet<QString> secretPlaceholdersIn(const QByteArray &file);
 
 } // namespace das

@@ -13,9 +13,9 @@ namespace das {
 
 namespace {
 
-/// The folder that bin/version.txt lies in, with "/": the top, or the one folder there. Of a jar,
-/// the top.
-std::optional<QString> rootOf(const QHash<QString, zip_uint64_t> &entries)
+/// Returns the prefix of the pack's root in the zip: empty for a jar or if bin/version.txt is at
+/// the top level, or else "FOLDER/". Returns std::nullopt if the zip has no such root.
+std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
 {
     const QString marker = u"bin/version.txt"_s;
     if (entries.contains(marker) || entries.contains(u"META-INF/MANIFEST.MF"_s))
@@ -31,44 +31,44 @@ std::optional<QString> rootOf(const QHash<QString, zip_uint64_t> &entries)
     return isRoot ? std::optional(root) : std::nullopt;
 }
 
-/// Refuses entries that share bytes: their copies can be of any length, however short the zip is.
-Result<> checkExtent(zip_t *archive, const QString &path)
+/// Fails if the compressed sizes of the entries add up to more than the size of the zip.
+Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 {
-    auto left = static_cast<zip_uint64_t>(QFileInfo(path).size());
+    auto remainingBytes = static_cast<zip_uint64_t>(QFileInfo(path).size());
     const zip_int64_t count = zip_get_num_entries(archive, 0);
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
         zip_stat_t status;
         zip_stat_init(&status);
         if (zip_stat_index(archive, index, 0, &status) != 0)
-            return fail(Text::tr("cannot be read: %1").arg(reasonOf(zip_get_error(archive))), path);
-        if (status.comp_size > left)
+            return fail(Text::tr("cannot be read: %1").arg(zipErrorText(zip_get_error(archive))),
+                        path);
+        if (status.comp_size > remainingBytes)
             return fail(Text::tr("is damaged; download the pack again"), path);
-        left -= status.comp_size;
+        remainingBytes -= status.comp_size;
     }
     return {};
 }
 
-/// Refuses a name that is a file and a folder too: unpacked, what is below it could go through a
-/// link to elsewhere.
-Result<> checkFolders(const QHash<QString, zip_uint64_t> &entries, const QString &path)
+/// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
+Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
-    const auto place = [](QString name) { return name.replace(u'/', QChar(1)); };
-    QStringList sorted; // in which what is below a name comes right behind it
+    const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
+    QStringList sorted; // In this order, a folder's content directly follows its name.
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
-        sorted.append(place(*entry));
+        sorted.append(sortKey(*entry));
     sorted.sort();
-    const auto twice =
+    const auto conflict =
         std::ranges::adjacent_find(sorted, [](const QString &name, const QString &next) {
             return next.startsWith(name + QChar(1));
         });
-    if (twice == sorted.end())
+    if (conflict == sorted.end())
         return {};
     return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
-                    .arg(QString(*twice).replace(QChar(1), u'/')),
+                    .arg(QString(*conflict).replace(QChar(1), u'/')),
                 path);
 }
 
-Result<QHash<QString, zip_uint64_t>> entriesOf(zip_t *archive, const QString &path)
+Result<QHash<QString, zip_uint64_t>> readEntries(zip_t *archive, const QString &path)
 {
     QHash<QString, zip_uint64_t> entries;
     const zip_int64_t count = zip_get_num_entries(archive, 0);
@@ -88,14 +88,14 @@ Result<QHash<QString, zip_uint64_t>> entriesOf(zip_t *archive, const QString &pa
         if (!isFolder)
             entries.insert(name, index);
     }
-    if (const Result<> apart = checkFolders(entries, path); !apart)
-        return tl::unexpected(apart.error());
+    if (const Result<> checked = checkFileFolderConflicts(entries, path); !checked)
+        return tl::unexpected(checked.error());
     return entries;
 }
 
 } // namespace
 
-QString reasonOf(zip_error_t *error)
+QString zipErrorText(zip_error_t *error)
 {
     return QString::fromUtf8(zip_error_strerror(error));
 }
@@ -108,7 +108,7 @@ Result<ZipArchive> openZip(const QString &path)
         return archive;
     zip_error_t error;
     zip_error_init_with_code(&error, code);
-    const QString reason = reasonOf(&error);
+    const QString reason = zipErrorText(&error);
     zip_error_fini(&error);
     return fail(
         Text::tr("cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder")
@@ -118,12 +118,12 @@ Result<ZipArchive> openZip(const QString &path)
 
 Result<ZipIndex> indexOf(zip_t *archive, const QString &path)
 {
-    if (const Result<> fits = checkExtent(archive, path); !fits)
+    if (const Result<> fits = checkCompressedSizes(archive, path); !fits)
         return tl::unexpected(fits.error());
-    const Result<QHash<QString, zip_uint64_t>> entries = entriesOf(archive, path);
+    const Result<QHash<QString, zip_uint64_t>> entries = readEntries(archive, path);
     if (!entries)
         return tl::unexpected(entries.error());
-    const std::optional<QString> root = rootOf(*entries);
+    const std::optional<QString> root = findPackRoot(*entries);
     if (!root)
         return failNoPackRoot(path);
     ZipIndex index{*root, {}};

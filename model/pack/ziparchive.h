@@ -20,21 +20,22 @@ using ZipArchive = std::unique_ptr<zip_t, ZipDeleter>;
 using ZipSource = std::unique_ptr<zip_source_t, ZipDeleter>;
 using ZipFile = std::unique_ptr<zip_file_t, ZipDeleter>;
 
-/// What libzip says, as a part of a sentence.
-QString reasonOf(zip_error_t *error);
+/// Returns libzip's message for `error`.
+QString zipErrorText(zip_error_t *error);
 
-/// Where the files of a pack stand in its zip.
+/// Maps the files of a product pack to the entries of its zip.
 struct ZipIndex {
-    QString root;                         ///< "" or "wso2das-3.0.0/"
-    QHash<QString, zip_uint64_t> entries; ///< by their names below the root; no folders
+    /// The common prefix of the entry names, such as "wso2das-3.0.0/". It may be empty.
+    QString root;
+    /// The entry index of each file, keyed by its path relative to `root`.
+    QHash<QString, zip_uint64_t> entries;
 };
 
-/// The pack's zip, for reading.
+/// Opens a zip for reading. Fails if the file is unreadable or not a zip.
 Result<ZipArchive> openZip(const QString &path);
 
-/// Refuses a zip with an entry that could be written outside the pack, with a name that stands
-/// twice or is a folder too, or with entries that share bytes: none of it can be trusted. `path` is
-/// the zip's.
+/// Builds the index of `archive`, which was opened from `path`. Fails if the zip is neither a
+/// product pack nor a jar, or has unsafe, duplicate or inconsistent entries.
 Result<ZipIndex> indexOf(zip_t *archive, const QString &path);
 
 } // namespace das

@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-/// The Unix mode with its type bits; 0 where the entry was made on another system.
+/// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
 unsigned unixMode(zip_t *archive, zip_uint64_t index)
 {
     zip_uint8_t system = ZIP_OPSYS_DOS;
@@ -69,8 +69,9 @@ Result<PackFile> ZipPack::readEntry(const QString &path, zip_uint64_t index) con
     zip_stat_t status;
     zip_stat_init(&status);
     if (zip_stat_index(m_archive.get(), index, 0, &status) != 0)
-        return fail(Text::tr("cannot be read: %1").arg(reasonOf(zip_get_error(m_archive.get()))),
-                    describe(path));
+        return fail(
+            Text::tr("cannot be read: %1").arg(zipErrorText(zip_get_error(m_archive.get()))),
+            describe(path));
     if ((status.valid & ZIP_STAT_ENCRYPTION_METHOD) != 0 && status.encryption_method != ZIP_EM_NONE)
         return fail(Text::tr("is encrypted; download the pack again"), describe(path));
     Result<QByteArray> bytes = unpack(path, status);
@@ -80,7 +81,8 @@ Result<PackFile> ZipPack::readEntry(const QString &path, zip_uint64_t index) con
     return PackFile{std::move(*bytes), permissions == 0 ? 0644 : static_cast<int>(permissions)};
 }
 
-/// Never reads more than the entry says it holds, nor more than kMaxFileLength.
+/// Decompresses an entry. Fails if its size differs from the declared size or exceeds
+/// kMaxFileLength.
 Result<QByteArray> ZipPack::unpack(const QString &path, const zip_stat_t &status) const
 {
     if (std::cmp_greater(status.size, kMaxFileLength))
@@ -90,24 +92,26 @@ Result<QByteArray> ZipPack::unpack(const QString &path, const zip_stat_t &status
                     describe(path));
     const ZipFile file(zip_fopen_index(m_archive.get(), status.index, 0));
     if (!file)
-        return fail(Text::tr("cannot be read: %1").arg(reasonOf(zip_get_error(m_archive.get()))),
-                    describe(path));
+        return fail(
+            Text::tr("cannot be read: %1").arg(zipErrorText(zip_get_error(m_archive.get()))),
+            describe(path));
     QByteArray bytes(static_cast<qsizetype>(status.size), Qt::Uninitialized);
     qsizetype filled = 0;
-    zip_int64_t got = 1;
-    while (got > 0 && filled < bytes.size()) {
-        got = zip_fread(file.get(), bytes.data() + filled,
-                        static_cast<zip_uint64_t>(bytes.size() - filled));
-        filled += got > 0 ? static_cast<qsizetype>(got) : 0;
+    zip_int64_t bytesRead = 1;
+    while (bytesRead > 0 && filled < bytes.size()) {
+        bytesRead = zip_fread(file.get(), bytes.data() + filled,
+                              static_cast<zip_uint64_t>(bytes.size() - filled));
+        filled += bytesRead > 0 ? static_cast<qsizetype>(bytesRead) : 0;
     }
-    std::array<char, 1> beyond{};
-    // The checksum is compared when the end is reached.
-    const zip_int64_t end = got < 0 ? got : zip_fread(file.get(), beyond.data(), beyond.size());
-    if (end < 0)
+    std::array<char, 1> extraByte{};
+    // Read once more, because libzip verifies the checksum only at the end of the entry.
+    const zip_int64_t extraCount =
+        bytesRead < 0 ? bytesRead : zip_fread(file.get(), extraByte.data(), extraByte.size());
+    if (extraCount < 0)
         return fail(Text::tr("cannot be read: %1; download the pack again")
-                        .arg(reasonOf(zip_file_get_error(file.get()))),
+                        .arg(zipErrorText(zip_file_get_error(file.get()))),
                     describe(path));
-    if (end > 0 || filled != bytes.size())
+    if (extraCount > 0 || filled != bytes.size())
         return fail(Text::tr("is damaged; download the pack again"), describe(path));
     return bytes;
 }

@@ -4,7 +4,7 @@
 
 namespace das {
 
-/// Opens a zip as a pack; see openPack().
+/// Opens a zip as a PackSource. Fails in the same cases as openZip() and indexOf().
 Result<std::unique_ptr<PackSource>> openZipPack(const QString &path);
 
 } // namespace das

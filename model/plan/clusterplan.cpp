@@ -14,7 +14,7 @@ const QList<Role> &allRoles()
 
 QString roleName(Role role)
 {
-    const auto *row = std::ranges::find(kRoleWords, role, &Word<Role>::value);
+    const auto *row = std::ranges::find(kRoleWords, role, &Keyword<Role>::value);
     return row == kRoleWords.end() ? QString() : QString(row->word);
 }
 
@@ -42,7 +42,7 @@ QStringList roleNames(Roles roles)
 
 QString patternName(Pattern pattern)
 {
-    const auto *row = std::ranges::find(kPatternWords, pattern, &Word<Pattern>::value);
+    const auto *row = std::ranges::find(kPatternWords, pattern, &Keyword<Pattern>::value);
     return row == kPatternWords.end() ? QString() : QString(row->word);
 }
 

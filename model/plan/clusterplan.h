@@ -53,29 +53,29 @@ enum class SyncKind : quint8 { Svn, None };
 
 /// Maps a value, usually an enumerator, to the keyword that represents it in a file.
 template <typename Enum>
-struct Word {
+struct Keyword {
     Enum value;
     QLatin1StringView word;
 };
 // Clang 14 needs this explicit deduction guide because it cannot deduce aggregate arguments.
 template <typename Enum>
-Word(Enum, QLatin1StringView) -> Word<Enum>;
+Keyword(Enum, QLatin1StringView) -> Keyword<Enum>;
 inline constexpr std::array kRoleWords{
-    Word{Role::Receiver, "receiver"_L1}, Word{Role::Indexer, "indexer"_L1},
-    Word{Role::Analyzer, "analyzer"_L1}, Word{Role::Dashboard, "dashboard"_L1}};
-inline constexpr std::array kPatternWords{Word{Pattern::FullyDistributed, "fully-distributed"_L1},
-                                          Word{Pattern::MinimumHa, "minimum-ha"_L1},
-                                          Word{Pattern::Custom, "custom"_L1}};
+    Keyword{Role::Receiver, "receiver"_L1}, Keyword{Role::Indexer, "indexer"_L1},
+    Keyword{Role::Analyzer, "analyzer"_L1}, Keyword{Role::Dashboard, "dashboard"_L1}};
+inline constexpr std::array kPatternWords{
+    Keyword{Pattern::FullyDistributed, "fully-distributed"_L1},
+    Keyword{Pattern::MinimumHa, "minimum-ha"_L1}, Keyword{Pattern::Custom, "custom"_L1}};
 inline constexpr std::array kEventStoreWords{
-    Word{EventStoreKind::HBase, "hbase"_L1}, Word{EventStoreKind::Database, "database"_L1},
-    Word{EventStoreKind::Database, "mysql"_L1}}; // Version 1 of the plan file uses "mysql".
-inline constexpr std::array kSyncWords{Word{SyncKind::Svn, "svn"_L1},
-                                       Word{SyncKind::None, "none"_L1}};
+    Keyword{EventStoreKind::HBase, "hbase"_L1}, Keyword{EventStoreKind::Database, "database"_L1},
+    Keyword{EventStoreKind::Database, "mysql"_L1}}; // Version 1 of the plan file uses "mysql".
+inline constexpr std::array kSyncWords{Keyword{SyncKind::Svn, "svn"_L1},
+                                       Keyword{SyncKind::None, "none"_L1}};
 
-inline constexpr std::array kMountWords{Word{MountKind::Replace, "replace"_L1},
-                                        Word{MountKind::Virtual, "virtual"_L1}};
-inline constexpr std::array kMembershipWords{Word{Membership::Wka, "wka"_L1},
-                                             Word{Membership::Keep, "keep"_L1}};
+inline constexpr std::array kMountWords{Keyword{MountKind::Replace, "replace"_L1},
+                                        Keyword{MountKind::Virtual, "virtual"_L1}};
+inline constexpr std::array kMembershipWords{Keyword{Membership::Wka, "wka"_L1},
+                                             Keyword{Membership::Keep, "keep"_L1}};
 
 /// Describes a database server and the database user that the nodes sign in with.
 struct DatabaseConnection {

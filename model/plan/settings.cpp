@@ -143,7 +143,7 @@ constexpr Setting kConnectionSettings[]{
                                       "Do not enter a password in it.")},
 };
 
-constexpr std::array kEmbeddedWords{Word{true, "h2"_L1}};
+constexpr std::array kEmbeddedWords{Keyword{true, "h2"_L1}};
 constexpr Setting kDatabaseSettings[]{
     {.key = "type"_L1,
      .accessor = kKeywordAccessor<&Database::isEmbedded, kEmbeddedWords>,

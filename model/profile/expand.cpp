@@ -60,7 +60,7 @@ QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts)
 {
     QList<EditOp> ops;
     for (const EditTemplate &edit : file.edits) {
-        if (!facts.satisfies(edit.when))
+        if (!facts.satisfies(edit.condition))
             continue;
         const QList<TextMap> items = facts.lists.value(edit.forEach, {TextMap()});
         if (edit.op.verb == EditVerb::SetChildren) {

@@ -147,10 +147,10 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
     const bool hasVault = plan.cluster.secureVault;
     const bool vaultCoversStores = hasVault && (traits.executorsReadVault || !runsSpark);
     return {.flags = {
-                {u"product.hasFileSystem"_s, traits.analyticsFileSystem},
-                {u"product.hasWriteOptimizedStore"_s, traits.writeOptimizedStore},
-                {u"product.hasSingleMode"_s, !traits.singleMode.isEmpty()},
-                {u"product.hasHaPersistence"_s, traits.haPersistence},
+                {u"product.hasFileSystem"_s, traits.hasAnalyticsFileSystem},
+                {u"product.hasWriteOptimizedStore"_s, traits.hasWriteOptimizedStore},
+                {u"product.hasSingleMode"_s, !traits.singleNodeModeName.isEmpty()},
+                {u"product.hasHaPersistence"_s, traits.supportsHaPersistence},
                 {u"product.haPortsFollowOffset"_s, traits.haPortsFollowOffset},
                 {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
                 {u"node.runsSpark"_s, runsSpark},
@@ -158,7 +158,7 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
                 // Some versions lack the launcher option -dashboardNode
                 // (facts: launcher, role options).
                 {u"node.needsLauncherFlags"_s,
-                 node.roles == Roles(Role::Dashboard) && !traits.dashboardOption},
+                 node.roles == Roles(Role::Dashboard) && !traits.hasDashboardOption},
                 {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
                 {u"eventStore.isDatabase"_s, plan.eventStore.kind == EventStoreKind::Database},
                 {u"cluster.isStandalone"_s, isStandalone(plan)},
@@ -191,7 +191,7 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
     const QString folder = profile.analyticsFolder();
     m_sharedFacts.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
-    m_sharedFacts.texts[u"product.singleMode"_s] = profile.traits.singleMode;
+    m_sharedFacts.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
     m_sharedFacts.texts[u"spark.effectiveMaster"_s] =
         plan.spark.master.isEmpty() ? names.sparkMaster : plan.spark.master;
     for (const NodePlan &node : plan.nodes)
@@ -227,7 +227,7 @@ Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const Nod
     return NodeFactsBuilder(profile, plan, {}, stockNames(profile)).forNode(node);
 }
 
-const Facts &everyFact()
+const Facts &factsWithAllNames()
 {
     static const Facts facts = [] {
         ClusterPlan plan;

@@ -58,7 +58,7 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
 
 /// Returns example facts that contain every name, with at least one item in each list. The profile
 /// reader uses them to reject unknown names.
-const Facts &everyFact();
+const Facts &factsWithAllNames();
 
 /// Returns the names of all ${name} placeholders in `text`.
 QStringList placeholdersIn(const QString &text);

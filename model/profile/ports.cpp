@@ -24,11 +24,11 @@ QList<EffectivePort> effectivePorts(const ProductProfile &profile, const Cluster
     ports.append({u"hazelcast"_s, node.port, u"cluster"_s,
                   Text::tr("Cluster membership (Hazelcast)"), false});
     for (const PortTemplate &port : profile.ports) {
-        if (!facts.satisfies(port.when))
+        if (!facts.satisfies(port.condition))
             continue;
-        const bool followsOffset = facts.satisfies(port.offsetWhen);
-        ports.append({port.id, port.number + (followsOffset ? node.portOffset : 0), port.users,
-                      profileText(port.what), followsOffset});
+        const bool followsOffset = facts.satisfies(port.offsetCondition);
+        ports.append({port.id, port.number + (followsOffset ? node.portOffset : 0), port.usedBy,
+                      profileText(port.description), followsOffset});
     }
     return ports;
 }

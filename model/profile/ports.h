@@ -23,7 +23,7 @@ struct EffectivePort {
     QString id;
     /// The port number, including the node's port offset if `followsOffset` is true.
     int number = 0;
-    /// Names who connects to the port, with the keywords of PortTemplate::users.
+    /// Names who connects to the port, with the keywords of PortTemplate::usedBy.
     QString audience;
     /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
     QString description;

@@ -18,10 +18,14 @@ namespace das {
 /// Its texts may contain ${name} placeholders.
 struct EditTemplate {
     EditOp op;
-    QString when; /// The name of a list in Facts::lists. If set, the edit is repeated for each item
-                  /// of the list.
-    QString forEach; ///< name of a list fact
-    // Of its file:
+    /// The condition under which the edit applies: space-separated flag names from Facts::flags,
+    /// each optionally negated with "!". All of them must be true. Empty means always.
+    QString condition;
+    /// The name of a list in Facts::lists. If set, the edit is repeated for each item of the list.
+    QString forEach;
+
+    // The next three members describe the file that contains the setting, as in FileTemplate.
+
     QString path;
     DocumentKind kind = DocumentKind::Xml;
     bool isOptional = false;
@@ -32,12 +36,12 @@ struct EditTemplate {
     bool isTrimmed = false;
     /// The value in the original files, if it is known. A trailing "*" matches any suffix
     /// (facts: files, original settings).
-    std::optional<QString> stock;
+    std::optional<QString> stockValue;
     /// The ID of the issue that the import reports if a node's value differs from the plan or, when
-    /// `what` is set, from the other nodes.
-    QString issue;
+    /// `displayName` is set, from the other nodes.
+    QString issueId;
     /// The display name of a value that the nodes have in common, such as "the cluster domain".
-    QString what;
+    QString displayName;
 };
 
 /// A configuration file and the edits that a profile makes to it.
@@ -45,8 +49,8 @@ struct FileTemplate {
     /// The path of the file, relative to the installation folder.
     QString path;
     DocumentKind kind = DocumentKind::Xml;
-    /// The condition under which the file is edited, in the syntax of EditTemplate::when.
-    QString when;
+    /// The condition under which the file is edited, in the syntax of EditTemplate::condition.
+    QString condition;
     /// True if the file may be missing from a product pack without causing an error.
     bool optional = false;
     QList<EditTemplate> edits = {};
@@ -59,23 +63,24 @@ struct CopyTemplate {
     /// "item.path", "item.fileName" and "item.where".
     QString forEach;
     /// The destination folder, relative to the installation folder.
-    QString to;
+    QString destinationFolder;
     /// The untranslated reason for the copy, which is shown to the user.
-    QString why;
+    QString reason;
 };
 
 /// Describes a port that the server opens, before any port offset (facts: ports, port list).
 struct PortTemplate {
     QString id;
     int number = 0;
-    QString when; /// The condition under which the port offset is added to the number. Empty means
-                  /// always.
-    QString offsetWhen; /// Names who connects to the port: "cluster", "clients", "people", "local",
-                        /// or "none" for a
+    /// The condition under which the port is open, in the syntax of EditTemplate::condition.
+    QString condition;
+    /// The condition under which the port offset is added to the number. Empty means always.
+    QString offsetCondition;
+    /// Names who connects to the port: "cluster", "clients", "people", "local", or "none" for a
     /// port that is open but unused.
-    QString
-        users; /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
-    QString what; /// The line number of the <port> element in the profile's XML file.
+    QString usedBy;
+    /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
+    QString description;
 };
 
 /// Translates the text of a profile's `why` or `what` attribute into the application's language.
@@ -85,21 +90,21 @@ QString profileText(const QString &text);
 struct ProductTraits {
     /// True if index data is kept in a separate analytics file system, as in DAS 3.0.0
     /// (facts: event store, hdfs).
-    bool analyticsFileSystem = false;
+    bool hasAnalyticsFileSystem = false;
     /// True if the product has the record store EVENT_STORE_WO (facts: event store, stores).
-    bool writeOptimizedStore = false;
+    bool hasWriteOptimizedStore = false;
     /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
-    bool dashboardOption = true;
+    bool hasDashboardOption = true;
     /// True if the product has the machine learner that -DdisableMl turns off
     /// (facts: launcher, flags).
-    bool machineLearner = false;
+    bool hasMachineLearner = false;
     /// True if a starting server waits for taskServerCount nodes (facts: clustering, task servers).
-    bool taskServerCount = false;
+    bool waitsForTaskServers = false;
     /// True if the product pack includes an SQL script for MySQL in strict mode
     /// (facts: databases, mysql scripts).
-    bool strictScript = false;
+    bool hasStrictMySqlScript = false;
     /// True if a hazelcast.xml file overrides axis2.xml (facts: clustering, hazelcast.xml).
-    bool hazelcastXml = false;
+    bool readsHazelcastXml = false;
     /// The possible paths of the index node ID file, relative to the installation folder, with the
     /// current location first. The server writes the file at its first start, and the ID determines
     /// which index shards the node owns (facts: event store, node id).
@@ -118,19 +123,19 @@ struct ProductTraits {
     bool statisticsInVault = false;
     /// True if the product pack has the files that ciphertool.sh needs
     /// (facts: vault, ciphertool.sh).
-    bool cipherTool = true;
+    bool hasCipherTool = true;
     /// True if the product requires Java 8. Otherwise it also runs on Java 7
     /// (facts: versions, java).
     bool needsJava8 = false;
     /// True if HA mode can save the event processor's state to disk
     /// (facts: event processing, state).
-    bool haPersistence = false;
+    bool supportsHaPersistence = false;
     /// The value of carbon.spark.master for the embedded Spark cluster: "local" or "carbon"
     /// (facts: spark, master setting).
     QString sparkMaster;
     /// The name of the single-node mode in event-processor.xml, or empty if the version has none
     /// (facts: event processing, modes).
-    QString singleMode;
+    QString singleNodeModeName;
     /// The name that WSO2's guides use for the datasource of the shared user store.
     QString userDataSource;
     /// The name that WSO2's guides use for the datasource of the shared registry.
@@ -162,8 +167,8 @@ struct ProductProfile {
     QList<FileTemplate> files;
     QList<CopyTemplate> copies;
     /// Every setting that the profile edits or reads. The condition of each edit includes the
-    /// condition of its file. Settings that are only read have an empty `why`.
-    QList<EditTemplate> places;
+    /// condition of its file. Settings that are only read have an empty EditOp::reason.
+    QList<EditTemplate> settings;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is
     /// "wso2/analytics" for Enterprise Integrator and empty otherwise (facts: versions, folders).

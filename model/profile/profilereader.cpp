@@ -13,36 +13,37 @@ namespace das {
 
 namespace {
 
-constexpr std::array kKinds{
-    Word{DocumentKind::Xml, "xml"_L1}, Word{DocumentKind::Properties, "properties"_L1},
-    Word{DocumentKind::Shell, "shell"_L1}, Word{DocumentKind::CipherText, "cipher-text"_L1}};
-constexpr std::array kVerbs{
-    Word{EditVerb::Set, "set"_L1}, Word{EditVerb::Uncomment, "uncomment"_L1},
-    Word{EditVerb::Ensure, "ensure"_L1}, Word{EditVerb::SetChildren, "set-children"_L1},
-    Word{EditVerb::JavaOption, "java-option"_L1}};
+constexpr std::array kDocumentKindKeywords{
+    Keyword{DocumentKind::Xml, "xml"_L1}, Keyword{DocumentKind::Properties, "properties"_L1},
+    Keyword{DocumentKind::Shell, "shell"_L1}, Keyword{DocumentKind::CipherText, "cipher-text"_L1}};
+constexpr std::array kEditVerbKeywords{
+    Keyword{EditVerb::Set, "set"_L1}, Keyword{EditVerb::Uncomment, "uncomment"_L1},
+    Keyword{EditVerb::Ensure, "ensure"_L1}, Keyword{EditVerb::SetChildren, "set-children"_L1},
+    Keyword{EditVerb::JavaOption, "java-option"_L1}};
 
-/// What edits and <read> may have.
-const QStringList kOfPlaces{u"secret"_s, u"default"_s, u"trimmed"_s,
-                            u"stock"_s,  u"issue"_s,   u"what"_s};
+/// The optional XML attributes that edit elements and <read> elements have in common.
+const QStringList kCommonAttributes{u"secret"_s, u"default"_s, u"trimmed"_s,
+                                    u"stock"_s,  u"issue"_s,   u"what"_s};
 
-/// The attributes of <traits>.
+/// Maps the boolean attributes of <traits> to the members of ProductTraits.
 constexpr std::array kFlagTraits{
-    Word{&ProductTraits::analyticsFileSystem, "analytics-file-system"_L1},
-    Word{&ProductTraits::writeOptimizedStore, "write-optimized-store"_L1},
-    Word{&ProductTraits::dashboardOption, "dashboard-option"_L1},
-    Word{&ProductTraits::machineLearner, "machine-learner"_L1},
-    Word{&ProductTraits::taskServerCount, "task-server-count"_L1},
-    Word{&ProductTraits::strictScript, "mysql57-script"_L1},
-    Word{&ProductTraits::hazelcastXml, "hazelcast-xml"_L1},
-    Word{&ProductTraits::haPortsFollowOffset, "ha-ports-follow-offset"_L1},
-    Word{&ProductTraits::haPersistence, "ha-persistence"_L1},
-    Word{&ProductTraits::executorsReadVault, "executors-read-vault"_L1}};
+    Keyword{&ProductTraits::hasAnalyticsFileSystem, "analytics-file-system"_L1},
+    Keyword{&ProductTraits::hasWriteOptimizedStore, "write-optimized-store"_L1},
+    Keyword{&ProductTraits::hasDashboardOption, "dashboard-option"_L1},
+    Keyword{&ProductTraits::hasMachineLearner, "machine-learner"_L1},
+    Keyword{&ProductTraits::waitsForTaskServers, "task-server-count"_L1},
+    Keyword{&ProductTraits::hasStrictMySqlScript, "mysql57-script"_L1},
+    Keyword{&ProductTraits::readsHazelcastXml, "hazelcast-xml"_L1},
+    Keyword{&ProductTraits::haPortsFollowOffset, "ha-ports-follow-offset"_L1},
+    Keyword{&ProductTraits::supportsHaPersistence, "ha-persistence"_L1},
+    Keyword{&ProductTraits::executorsReadVault, "executors-read-vault"_L1}};
+/// Maps the text attributes of <traits> to the members of ProductTraits.
 constexpr std::array kTextTraits{
-    Word{&ProductTraits::heapSize, "heap-size"_L1},
-    Word{&ProductTraits::sparkMaster, "spark-master"_L1},
-    Word{&ProductTraits::singleMode, "single-mode"_L1},
-    Word{&ProductTraits::userDataSource, "user-data-source"_L1},
-    Word{&ProductTraits::registryDataSource, "registry-data-source"_L1}};
+    Keyword{&ProductTraits::heapSize, "heap-size"_L1},
+    Keyword{&ProductTraits::sparkMaster, "spark-master"_L1},
+    Keyword{&ProductTraits::singleNodeModeName, "single-mode"_L1},
+    Keyword{&ProductTraits::userDataSource, "user-data-source"_L1},
+    Keyword{&ProductTraits::registryDataSource, "registry-data-source"_L1}};
 
 std::optional<QString> optionalAttribute(const QDomElement &element, const QString &name)
 {
@@ -81,7 +82,8 @@ public:
     }
 
 private:
-    QString withConfiguration(QString text) const
+    /// Returns `text` with the ${product.*} placeholders replaced by the profile's paths.
+    QString withProductPaths(QString text) const
     {
         return text.replace(u"${product.configuration}"_s, m_profile.configuration)
             .replace(u"${product.launcher}"_s, m_profile.launcher)
@@ -124,7 +126,7 @@ private:
         else if (name == "copy"_L1)
             readCopy(element);
         else if (name == "read"_L1)
-            readPlace(element);
+            readImportedSetting(element);
         else
             m_xml.refuse(element, u"unknown element <%1>"_s.arg(name));
         m_xml.checkEmpty(element);
@@ -144,7 +146,7 @@ private:
         traits.nodeIdFiles = element.attribute(u"node-id-files"_s).split(u' ', Qt::SkipEmptyParts);
         traits.statisticsInVault = m_xml.boolean(element, u"statistics-in-vault"_s);
         traits.needsJava8 = m_xml.boolean(element, u"needs-java8"_s);
-        traits.cipherTool = m_xml.boolean(element, u"cipher-tool"_s, true);
+        traits.hasCipherTool = m_xml.boolean(element, u"cipher-tool"_s, true);
         for (const auto &trait : kFlagTraits)
             traits.*trait.value = m_xml.boolean(element, trait.word);
         for (const auto &trait : kTextTraits)
@@ -178,10 +180,10 @@ private:
             m_xml.refuse(element, u"users must be one of %1"_s.arg(users.join(u", "_s)));
         m_profile.ports.append({.id = element.attribute(u"id"_s),
                                 .number = m_xml.number(element, u"number"_s),
-                                .when = readCondition(element, u"when"_s),
-                                .offsetWhen = readCondition(element, u"offset-when"_s),
-                                .users = element.attribute(u"users"_s),
-                                .what = element.attribute(u"what"_s)});
+                                .condition = readCondition(element, u"when"_s),
+                                .offsetCondition = readCondition(element, u"offset-when"_s),
+                                .usedBy = element.attribute(u"users"_s),
+                                .description = element.attribute(u"what"_s)});
     }
 
     void readCopy(const QDomElement &element)
@@ -189,49 +191,52 @@ private:
         m_xml.checkAttributes(element, {u"id"_s, u"for-each"_s, u"to"_s, u"why"_s});
         m_profile.copies.append({.id = readUniqueId(element),
                                  .forEach = readListName(element),
-                                 .to = withConfiguration(element.attribute(u"to"_s)),
-                                 .why = element.attribute(u"why"_s)});
+                                 .destinationFolder = withProductPaths(element.attribute(u"to"_s)),
+                                 .reason = element.attribute(u"why"_s)});
     }
 
-    EditTemplate placeOf(const QDomElement &element)
+    /// Reads the attributes that edit elements and <read> elements have in common.
+    EditTemplate readCommonAttributes(const QDomElement &element)
     {
-        EditTemplate place;
-        place.op.id = readUniqueId(element);
-        place.op.location = element.attribute(u"at"_s);
-        place.op.secret = m_xml.boolean(element, u"secret"_s);
-        place.op.defaultValue = optionalAttribute(element, u"default"_s);
-        place.isTrimmed = m_xml.boolean(element, u"trimmed"_s);
-        place.stock = optionalAttribute(element, u"stock"_s);
-        place.issue = element.attribute(u"issue"_s);
-        place.what = element.attribute(u"what"_s);
-        return place;
+        EditTemplate setting;
+        setting.op.id = readUniqueId(element);
+        setting.op.location = element.attribute(u"at"_s);
+        setting.op.secret = m_xml.boolean(element, u"secret"_s);
+        setting.op.defaultValue = optionalAttribute(element, u"default"_s);
+        setting.isTrimmed = m_xml.boolean(element, u"trimmed"_s);
+        setting.stockValue = optionalAttribute(element, u"stock"_s);
+        setting.issueId = element.attribute(u"issue"_s);
+        setting.displayName = element.attribute(u"what"_s);
+        return setting;
     }
 
-    void readPlace(const QDomElement &element)
+    /// Reads a <read> element, which describes a setting that is imported but never edited.
+    void readImportedSetting(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"id"_s, u"file"_s, u"at"_s},
-                              kOfPlaces + QStringList{u"optional"_s});
+                              kCommonAttributes + QStringList{u"optional"_s});
         const QString file = element.attribute(u"file"_s);
-        EditTemplate place = placeOf(element);
-        place.path = m_profile.configuration + u'/' + file;
-        place.isOptional = m_xml.boolean(element, u"optional"_s);
-        if (file == "${product.launcher}"_L1) { // an option of its java command
-            place.path = m_profile.launcher;
-            place.kind = DocumentKind::Shell;
-            place.op.verb = EditVerb::JavaOption;
+        EditTemplate setting = readCommonAttributes(element);
+        setting.path = m_profile.configuration + u'/' + file;
+        setting.isOptional = m_xml.boolean(element, u"optional"_s);
+        if (file == "${product.launcher}"_L1) { // The setting is a Java option in the launcher.
+            setting.path = m_profile.launcher;
+            setting.kind = DocumentKind::Shell;
+            setting.op.verb = EditVerb::JavaOption;
         }
-        checkPaths(element, place);
-        m_profile.places.append(place);
+        checkPaths(element, setting);
+        m_profile.settings.append(setting);
     }
 
     void readFile(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"path"_s, u"kind"_s}, {u"when"_s, u"optional"_s});
         const QString kindName = element.attribute(u"kind"_s);
-        const auto *kind = std::ranges::find(kKinds, kindName, &Word<DocumentKind>::word);
-        if (kind == kKinds.end())
+        const auto *kind =
+            std::ranges::find(kDocumentKindKeywords, kindName, &Keyword<DocumentKind>::word);
+        if (kind == kDocumentKindKeywords.end())
             return m_xml.refuse(element, u"there is no kind \"%1\""_s.arg(kindName));
-        FileTemplate file{withConfiguration(element.attribute(u"path"_s)), kind->value,
+        FileTemplate file{withProductPaths(element.attribute(u"path"_s)), kind->value,
                           readCondition(element, u"when"_s), m_xml.boolean(element, u"optional"_s)};
         for (const QDomElement &edit : m_xml.children(element))
             readEdit(edit, file);
@@ -240,8 +245,9 @@ private:
 
     void readEdit(const QDomElement &element, FileTemplate &file)
     {
-        const auto *found = std::ranges::find(kVerbs, element.tagName(), &Word<EditVerb>::word);
-        if (found == kVerbs.end())
+        const auto *found =
+            std::ranges::find(kEditVerbKeywords, element.tagName(), &Keyword<EditVerb>::word);
+        if (found == kEditVerbKeywords.end())
             return m_xml.refuse(element, u"there is no edit <%1>"_s.arg(element.tagName()));
         const EditVerb verb = found->value;
         const bool hasFragment = verb == EditVerb::Ensure || verb == EditVerb::SetChildren;
@@ -249,9 +255,9 @@ private:
         if (!hasFragment)
             required.append(u"value"_s);
         m_xml.checkAttributes(element, required,
-                              kOfPlaces +
+                              kCommonAttributes +
                                   QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s});
-        EditTemplate edit = placeOf(element);
+        EditTemplate edit = readCommonAttributes(element);
         edit.op.verb = verb;
         edit.op.value = hasFragment ? m_xml.cdata(element) : element.attribute(u"value"_s);
         edit.op.insertAfter = element.attribute(u"after"_s);
@@ -260,14 +266,14 @@ private:
         edit.path = file.path;
         edit.kind = file.kind;
         edit.isOptional = file.optional;
-        edit.when = readCondition(element, u"when"_s);
+        edit.condition = readCondition(element, u"when"_s);
         edit.forEach = readListName(element);
         if (!hasFragment)
             m_xml.checkEmpty(element);
         checkPlaceholders(element, edit);
         checkPaths(element, edit);
         file.edits.append(edit);
-        m_profile.places.emplaceBack(edit).when.append(u' ' + file.when);
+        m_profile.settings.emplaceBack(edit).condition.append(u' ' + file.condition);
     }
 
     /// Returns the attribute "id". Previews and tests refer to edits by ID, so it must be unique in
@@ -287,7 +293,7 @@ private:
         QString condition = element.attribute(attribute);
         for (const QString &word : condition.split(u' ', Qt::SkipEmptyParts)) {
             const QString name = word.startsWith(u'!') ? word.mid(1) : word;
-            if (!everyFact().flags.contains(name))
+            if (!factsWithAllNames().flags.contains(name))
                 m_xml.refuse(element, u"there is no flag fact \"%1\""_s.arg(name));
         }
         return condition;
@@ -297,7 +303,7 @@ private:
     QString readListName(const QDomElement &element)
     {
         QString name = element.attribute(u"for-each"_s);
-        if (element.hasAttribute(u"for-each"_s) && !everyFact().lists.contains(name))
+        if (element.hasAttribute(u"for-each"_s) && !factsWithAllNames().lists.contains(name))
             m_xml.refuse(element, u"there is no list fact \"%1\""_s.arg(name));
         return name;
     }
@@ -315,7 +321,7 @@ private:
 
     void checkPlaceholders(const QDomElement &element, const EditTemplate &edit)
     {
-        const Facts &names = everyFact();
+        const Facts &names = factsWithAllNames();
         const QString texts = edit.op.location + edit.op.value + edit.op.insertAfter;
         for (const QString &name : placeholdersIn(texts)) {
             if (!names.texts.contains(name) &&

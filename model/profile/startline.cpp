@@ -13,7 +13,7 @@ QString roleOption(const ProductProfile &profile, Roles roles)
     for (const Role role : allRoles()) {
         if (roles != Roles(role))
             continue;
-        return role == Role::Dashboard && !profile.traits.dashboardOption
+        return role == Role::Dashboard && !profile.traits.hasDashboardOption
                    ? QString()
                    : u'-' + roleName(role) + u"Node"_s;
     }
@@ -41,14 +41,14 @@ QStringList startFlags(const ProductProfile &profile, Roles roles)
     else
         flags += {u"disableAnalyticsEngine"_s, u"disableAnalyticsExecution"_s,
                   u"disableAnalyticsSparkCtx"_s};
-    if (profile.traits.machineLearner)
+    if (profile.traits.hasMachineLearner)
         flags.append(u"disableMl"_s);
     return flags;
 }
 
 bool readsSparkLocalIp(const ProductProfile &profile)
 {
-    return profile.traits.writeOptimizedStore;
+    return profile.traits.hasWriteOptimizedStore;
 }
 
 QString sparkAddress(const ProductProfile &profile, const NodePlan &node)

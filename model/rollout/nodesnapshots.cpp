@@ -31,7 +31,7 @@ Result<> startFrom(const QString &file, NodePlan &node, const ClusterWork &work)
     const Result<Snapshot> snapshot = file.isEmpty() ? fail({}) : openSnapshot(file);
     if (!snapshot && !file.isEmpty())
         return tl::unexpected(snapshot.error());
-    const bool isNew = !snapshot || PackFiles(*snapshot, *work.profile).edited().isEmpty();
+    const bool isNew = !snapshot || PackFiles(*snapshot, *work.profile).editedFiles().isEmpty();
     if (isNew && !node.snapshot.isEmpty() && node.templateNodeId.isEmpty()) {
         if (work.isPreview)
             return {};

@@ -18,7 +18,8 @@ namespace das {
 namespace {
 
 constexpr qint64 kMegabyte = 1024LL * 1024;
-constexpr qint64 kPiece = 16LL * 1024; // most files are small; each piece has memory of its own
+/// The number of bytes per read. It is small because every read allocates a buffer of this size.
+constexpr qint64 kChunkSize = 16LL * 1024;
 
 tl::unexpected<Error> failedToWrite(const QString &path)
 {
@@ -26,25 +27,25 @@ tl::unexpected<Error> failedToWrite(const QString &path)
     return fail(Text::tr("cannot be written: %1").arg(reason), path);
 }
 
-/// Whether a path stands for what is open or a device, like /dev/stdout: no place for a new file.
-/// Below /dev/shm lie ordinary files.
-bool isOfSystem(const QString &path)
+/// Returns whether `path` is under /dev or /proc, such as /dev/stdout, where a file cannot be
+/// replaced by renaming. /dev/shm is an exception because it contains regular files.
+bool isSystemPath(const QString &path)
 {
     return (path.startsWith(u"/dev/"_s) && !path.startsWith(u"/dev/shm/"_s)) ||
            path.startsWith(u"/proc/"_s);
 }
 
-/// What the path leads to, there or not yet.
-QString followed(QString path)
+/// Follows symbolic links and returns the final path, which does not have to exist.
+QString resolveSymlinks(QString path)
 {
-    constexpr int kMaxLinks = 40; // as many as the system follows
-    for (int i = 0; i < kMaxLinks && !isOfSystem(path) && QFileInfo(path).isSymLink(); ++i)
+    constexpr int kMaxLinks = 40; // the same limit as in the Linux kernel
+    for (int i = 0; i < kMaxLinks && !isSystemPath(path) && QFileInfo(path).isSymLink(); ++i)
         path = QFileInfo(path).symLinkTarget();
     return path;
 }
 
-/// For a device or a pipe, which take bytes but no other file in their place.
-Result<> writeInto(const QString &path, const QByteArray &bytes)
+/// Appends `bytes` directly to `path`. Used for devices and pipes, which cannot be replaced.
+Result<> writeInPlace(const QString &path, const QByteArray &bytes)
 {
     std::FILE *file = std::fopen(QFile::encodeName(path).constData(), "ab");
     if (file == nullptr)
@@ -63,10 +64,11 @@ Result<QByteArray> readFile(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return fail(Text::tr("cannot be read: %1").arg(file.errorString()), path);
-    // Not by its size: a device has none, and gives bytes for ever.
+    // Read in chunks and ignore the reported size: a device has no size and may never end.
     QByteArray bytes;
-    for (QByteArray piece = file.read(kPiece); !piece.isEmpty(); piece = file.read(kPiece)) {
-        bytes += piece;
+    for (QByteArray chunk = file.read(kChunkSize); !chunk.isEmpty();
+         chunk = file.read(kChunkSize)) {
+        bytes += chunk;
         if (bytes.size() > kMaxFileLength)
             return fail(Text::tr("is too long; the limit is %1 MB").arg(kMaxFileLength / kMegabyte),
                         path);
@@ -87,19 +89,20 @@ Result<QByteArray> readRegularFile(const QString &path)
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions)
 {
-    const QString target = followed(path);
-    struct stat there {};
-    const bool isThere = ::stat(QFile::encodeName(target).constData(), &there) == 0;
-    if (isOfSystem(target) || (isThere && !S_ISREG(there.st_mode)))
-        return writeInto(target, bytes);
-    // QTemporaryFile opens with mode 0600, so the bytes are private before they exist.
+    const QString target = resolveSymlinks(path);
+    struct stat existing {};
+    const bool exists = ::stat(QFile::encodeName(target).constData(), &existing) == 0;
+    if (isSystemPath(target) || (exists && !S_ISREG(existing.st_mode)))
+        return writeInPlace(target, bytes);
+    // QTemporaryFile creates the file with mode 0600, so other users cannot read it meanwhile.
     QTemporaryFile file(target + u".XXXXXX"_s);
-    const bool keepsMode = isThere && permissions != kPrivateFile;
+    const bool keepsMode = exists && permissions != kPrivateFile;
     if (!file.open() || file.write(bytes) != bytes.size() ||
         !file.setPermissions(keepsMode ? QFileInfo(target).permissions() : permissions) ||
         !file.flush())
         return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
-    if (isThere && ::geteuid() == 0 && ::fchown(file.handle(), there.st_uid, there.st_gid) != 0)
+    if (exists && ::geteuid() == 0 &&
+        ::fchown(file.handle(), existing.st_uid, existing.st_gid) != 0)
         return failedToWrite(path);
     file.close();
     if (std::rename(QFile::encodeName(file.fileName()).constData(),
@@ -109,18 +112,18 @@ Result<> writeFile(const QString &path, const QByteArray &bytes,
     return {};
 }
 
-Result<bool> writeKeepingOlder(const QString &path, const QByteArray &bytes)
+Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes)
 {
-    const QString target = followed(path);
-    const bool isFile = !isOfSystem(target) && QFileInfo(target).isFile();
-    const bool isKept = isFile && readFile(target).value_or(QByteArray()) != bytes;
-    if (isKept) {
-        QFile::remove(target + kOlderSuffix);
-        if (QFile older(target); !older.copy(target + kOlderSuffix))
+    const QString target = resolveSymlinks(path);
+    const bool isFile = !isSystemPath(target) && QFileInfo(target).isFile();
+    const bool needsCopy = isFile && readFile(target).value_or(QByteArray()) != bytes;
+    if (needsCopy) {
+        QFile::remove(target + kBackupCopySuffix);
+        if (QFile older(target); !older.copy(target + kBackupCopySuffix))
             return fail(Text::tr("cannot be written: %1").arg(older.errorString()),
-                        target + kOlderSuffix);
+                        target + kBackupCopySuffix);
     }
-    return writeFile(target, bytes, kPublicFile).map([isKept] { return isKept; });
+    return writeFile(target, bytes, kPublicFile).map([needsCopy] { return needsCopy; });
 }
 
 } // namespace das

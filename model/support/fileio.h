@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Reads and atomically writes whole files. The model, the command line and the wizard use these
+/// functions for plans, password files and generated documents.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -8,34 +12,36 @@
 
 namespace das {
 
-/// The longest file that is read whole: far above any configuration file or jar, and a bound for
-/// what would fill the memory.
+/// The maximum size in bytes of a file that is read into memory. It is far larger than any
+/// configuration file or jar.
 inline constexpr qint64 kMaxFileLength = 64LL * 1024 * 1024;
 
-/// The whole file, or what comes through a pipe. Errors name the file and the system's reason; one
-/// is that it is longer than kMaxFileLength.
+/// Returns the whole content of a file or pipe. Fails if it cannot be read or is longer than
+/// kMaxFileLength.
 Result<QByteArray> readFile(const QString &path);
 
-/// The same of what is there as a file: opening a pipe that somebody put there would wait for ever.
+/// Works like readFile(), but fails if `path` is not a regular file, so it cannot block on a pipe.
 Result<QByteArray> readRegularFile(const QString &path);
 
-/// Writes beside `path` and renames, so that a reader sees the old bytes or the new ones. A new
-/// file has `permissions` from its first byte on; one that was there keeps its owner, and its mode
-/// unless `permissions` are private. Links are followed; a device or a pipe is written into.
+/// Atomically replaces the file at `path` by writing a temporary file and renaming it. Symbolic
+/// links are followed, and devices and pipes are written directly. Fails if writing fails.
+///
+/// A new file gets `permissions`. An existing file keeps its mode, unless `permissions` is
+/// kPrivateFile, and keeps its owner if the process runs as root.
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions);
 
-/// What a file is called that somebody may have edited and that had to make room.
-inline const QString kOlderSuffix = u"~"_s;
+/// The suffix for the backup copy of an overwritten file that the user may have edited.
+inline const QString kBackupCopySuffix = u"~"_s;
 
-/// Writes a file for people. Other bytes that were there are kept beside it, with kOlderSuffix;
-/// returns whether there were any.
-Result<bool> writeKeepingOlder(const QString &path, const QByteArray &bytes);
+/// Writes a world-readable file. If the file exists with different content, it is first copied to
+/// a name with kBackupCopySuffix. Returns whether a copy was made. Fails if either write fails.
+Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes);
 
-/// 0600: for files that hold passwords.
+/// File mode 0600, for files that contain passwords.
 inline constexpr QFileDevice::Permissions kPrivateFile =
     QFileDevice::ReadOwner | QFileDevice::WriteOwner;
-/// 0644
+/// File mode 0644, for files that everyone may read.
 inline constexpr QFileDevice::Permissions kPublicFile =
     kPrivateFile | QFileDevice::ReadGroup | QFileDevice::ReadOther;
 

@@ -8,7 +8,7 @@
 #include <QRegularExpression>
 #include <QTranslator>
 
-void initTranslations() // Q_INIT_RESOURCE has to stand outside of a namespace
+void initTranslations() // Q_INIT_RESOURCE must be used outside any namespace.
 {
     Q_INIT_RESOURCE(translations);
 }
@@ -17,41 +17,46 @@ namespace das {
 
 namespace {
 
-thread_local int t_englishTexts = 0;
+thread_local int t_englishScopeDepth = 0;
 
-/// Our texts.
+/// Translates the application's own texts, unless an EnglishTexts object exists in this thread.
 class Translator : public QTranslator {
 public:
-    explicit Translator(Values values, QObject *parent) : QTranslator(parent), m_values(values) {}
+    explicit Translator(BidiIsolation isolation, QObject *parent)
+        : QTranslator(parent),
+          m_isolation(isolation)
+    {
+    }
 
     QString translate(const char *context, const char *source, const char *disambiguation,
                       int count) const override
     {
-        if (t_englishTexts > 0)
+        if (t_englishScopeDepth > 0)
             return {};
         QString text = QTranslator::translate(context, source, disambiguation, count);
-        // FIRST STRONG ISOLATE, POP DIRECTIONAL ISOLATE
-        static const QRegularExpression place(u"(%[1-9])"_s);
-        if (m_values == Values::Isolated)
-            text.replace(place, u"\u2068\\1\u2069"_s);
+        // U+2068 and U+2069 are the Unicode characters that start and end a bidirectional isolate.
+        static const QRegularExpression placeholder(u"(%[1-9])"_s);
+        if (m_isolation == BidiIsolation::On)
+            text.replace(placeholder, u"\u2068\\1\u2069"_s);
         return text;
     }
 
 private:
-    Values m_values;
+    BidiIsolation m_isolation;
 };
 
-/// In place of the one of that name; one that found no texts is not asked for any.
-void install(const QString &name, QTranslator *translator, bool isLoaded)
+/// Replaces the translator with the object name `name`. The new one is installed only if its
+/// translation file was loaded.
+void replaceTranslator(const QString &name, QTranslator *translator, bool isLoaded)
 {
-    delete QCoreApplication::instance()->findChild<QTranslator *>(name); // removes itself
+    delete QCoreApplication::instance()->findChild<QTranslator *>(name); // also uninstalls it
     translator->setObjectName(name);
     if (isLoaded)
         QCoreApplication::installTranslator(translator);
 }
 
-/// How well a locale serves someone who wants another; 0: not at all.
-int fitness(const QLocale &offered, const QLocale &wanted)
+/// Returns 2 if the locales match exactly, 1 if only their territories differ, and 0 otherwise.
+int matchScore(const QLocale &offered, const QLocale &wanted)
 {
     if (offered.language() != wanted.language() || offered.script() != wanted.script())
         return 0;
@@ -62,60 +67,64 @@ int fitness(const QLocale &offered, const QLocale &wanted)
 
 const QList<Language> &languages()
 {
-    static const QList<Language> known{
+    static const QList<Language> supported{
         {u"de"_s, u"Deutsch"_s}, {u"en"_s, u"English"_s},
         {u"es"_s, u"Español"_s}, {u"pt_BR"_s, u"Português (Brasil)"_s},
         {u"ar"_s, u"العربية"_s}, {u"zh_CN"_s, u"简体中文"_s},
     };
-    return known;
+    return supported;
 }
 
 QString languageFor(const QStringList &wanted)
 {
     for (const QString &name : wanted) {
         QString best;
-        int bestFitness = 0;
+        int bestScore = 0;
         for (const Language &language : languages()) {
-            const int fits = fitness(QLocale(language.code), QLocale(name));
-            if (fits > bestFitness) {
+            const int score = matchScore(QLocale(language.code), QLocale(name));
+            if (score > bestScore) {
                 best = language.code;
-                bestFitness = fits;
+                bestScore = score;
             }
         }
-        if (bestFitness > 0)
+        if (bestScore > 0)
             return best;
     }
     return u"en"_s;
 }
 
-void useLanguage(const QString &code, Values values)
+void useLanguage(const QString &code, BidiIsolation isolation)
 {
     initTranslations();
     const QLocale locale(code);
     const QLocale desktop = QLocale::system();
-    QLocale::setDefault(fitness(locale, desktop) > 0 ? desktop : locale);
+    QLocale::setDefault(matchScore(locale, desktop) > 0 ? desktop : locale);
 
     QCoreApplication *application = QCoreApplication::instance();
-    auto *qtTexts = new QTranslator(application);
-    install(u"qtTexts"_s, qtTexts,
-            qtTexts->load(u"qtbase_"_s + code, QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
+    auto *qtTranslator = new QTranslator(application);
+    replaceTranslator(u"qtTexts"_s, qtTranslator,
+                      qtTranslator->load(u"qtbase_"_s + code,
+                                         QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
     // The translator that is installed last is searched first. A text without a translation thus
     // falls back to the English file, which has the plural forms ("1 node", not "1 nodes").
-    auto *englishPlurals = new Translator(Values::AsTheyAre, application);
-    install(u"englishPlurals"_s, englishPlurals, englishPlurals->load(u":/das/das-setup_en.qm"_s));
-    const bool turnsRight = locale.textDirection() == Qt::RightToLeft;
-    auto *ourTexts = new Translator(turnsRight ? values : Values::AsTheyAre, application);
-    install(u"ourTexts"_s, ourTexts, ourTexts->load(u":/das/das-setup_"_s + code + u".qm"_s));
+    auto *englishPlurals = new Translator(BidiIsolation::Off, application);
+    replaceTranslator(u"englishPlurals"_s, englishPlurals,
+                      englishPlurals->load(u":/das/das-setup_en.qm"_s));
+    const bool isRightToLeft = locale.textDirection() == Qt::RightToLeft;
+    auto *applicationTranslator =
+        new Translator(isRightToLeft ? isolation : BidiIsolation::Off, application);
+    replaceTranslator(u"ourTexts"_s, applicationTranslator,
+                      applicationTranslator->load(u":/das/das-setup_"_s + code + u".qm"_s));
 }
 
 EnglishTexts::EnglishTexts()
 {
-    ++t_englishTexts;
+    ++t_englishScopeDepth;
 }
 
 EnglishTexts::~EnglishTexts()
 {
-    --t_englishTexts;
+    --t_englishScopeDepth;
 }
 
 } // namespace das

@@ -6,28 +6,29 @@
 namespace das {
 
 struct Language {
-    QString code; ///< "pt_BR"
-    QString name; ///< in that language
+    QString code; ///< The locale name, such as "pt_BR".
+    QString name; ///< The native name of the language, such as "Deutsch".
 };
 
-/// What the programs speak, by name. To add one: a line in languages.cpp, and
-/// translations/das-setup_<code>.ts.
+/// Returns the supported user interface languages, sorted by name. To add a language, list it in
+/// languages.cpp and create translations/das-setup_<code>.ts.
 const QList<Language> &languages();
 
-/// The code of the one that fits best; English where none does. `wanted`: names of locales, the
-/// most wanted first ("de-CH", "C").
+/// Returns the code of the supported language that best matches `wanted`, or "en" if none matches.
+/// `wanted` lists locale names, such as "de-CH" or "C", in order of preference.
 QString languageFor(const QStringList &wanted);
 
-enum class Values { AsTheyAre, Isolated };
+/// Controls whether the %1 arguments of translated texts are wrapped in bidirectional isolates.
+enum class BidiIsolation { Off, On };
 
-/// From now on the application speaks the language: our texts, Qt's where Qt knows it, and how
-/// numbers and dates are written. Where it is written from right to left, Values::Isolated keeps
-/// addresses, paths and the like in their own order within a sentence, by characters that a window
-/// does not show.
-void useLanguage(const QString &code, Values values = Values::AsTheyAre);
+/// Switches the application's texts, Qt's texts and the default locale to the language `code`.
+///
+/// In a right-to-left language, BidiIsolation::On surrounds each argument with invisible Unicode
+/// characters, so that addresses and paths keep their left-to-right order within a sentence.
+void useLanguage(const QString &code, BidiIsolation isolation = BidiIsolation::Off);
 
-/// While one lives, the texts of its thread are English: of files that are written for others,
-/// which depend on the plan alone.
+/// Disables translation in the current thread for the lifetime of the object. Generated files use
+/// it so that their content does not depend on the user's language.
 class EnglishTexts {
 public:
     EnglishTexts();

@@ -4,7 +4,7 @@
 
 namespace das {
 
-/// u"..."_s and "..."_L1 everywhere.
+/// Makes the string literal operators u"..."_s and "..."_L1 available in the whole namespace.
 using namespace Qt::StringLiterals;
 
 } // namespace das

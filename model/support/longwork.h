@@ -4,11 +4,11 @@
 
 namespace das {
 
-/// Asked now and then by long work, which ends soon after it says true.
+/// A callback that long-running operations poll. Return true to cancel the operation.
 using CancelCheck = std::function<bool()>;
 
-/// Told that number `done`, from 0, is begun, perhaps several times, but never by two threads at
-/// once. Returns whether to go on; else nothing of the work stays.
+/// Reports that the item with the zero-based index `done` has started. It may be called repeatedly
+/// for one item, but never concurrently. Return false to cancel and discard the partial result.
 using Progress = std::function<bool(int done)>;
 
 } // namespace das

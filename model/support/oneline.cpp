@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Most of what is printed, and there can be much of it.
-constexpr bool isAscii(QChar c)
+/// Returns whether `c` is printable ASCII. This is the fast path for large outputs.
+constexpr bool isPrintableAscii(QChar c)
 {
     return c >= u' ' && c <= u'~';
 }
@@ -20,13 +20,13 @@ constexpr bool isAscii(QChar c)
 
 bool changesDisplay(QChar c)
 {
-    const char16_t unit = c.unicode();
-    if (isAscii(c))
+    const char16_t codeUnit = c.unicode();
+    if (isPrintableAscii(c))
         return false;
-    const bool turnsDirection = unit == 0x061c || unit == 0x200e || unit == 0x200f ||
-                                (unit >= 0x202a && unit <= 0x202e) ||
-                                (unit >= 0x2066 && unit <= 0x2069);
-    return turnsDirection || c.category() == QChar::Other_Control || c == QChar::LineSeparator ||
+    const bool isBidiControl = codeUnit == 0x061c || codeUnit == 0x200e || codeUnit == 0x200f ||
+                               (codeUnit >= 0x202a && codeUnit <= 0x202e) ||
+                               (codeUnit >= 0x2066 && codeUnit <= 0x2069);
+    return isBidiControl || c.category() == QChar::Other_Control || c == QChar::LineSeparator ||
            c == QChar::ParagraphSeparator;
 }
 
@@ -37,7 +37,7 @@ QString oneLine(QString text)
     return text;
 }
 
-QString plainLines(QString text)
+QString sanitizedLines(QString text)
 {
     const auto endsLine = [&text](qsizetype i) {
         return text.at(i) == u'\n' ||
@@ -45,19 +45,19 @@ QString plainLines(QString text)
     };
     for (qsizetype i = 0; i < text.size(); ++i) {
         const QChar c = text.at(i);
-        if (!isAscii(c) && changesDisplay(c) && c != u'\t' && !endsLine(i))
+        if (!isPrintableAscii(c) && changesDisplay(c) && c != u'\t' && !endsLine(i))
             text[i] = QChar::ReplacementCharacter;
     }
     return text;
 }
 
-QByteArray plainJson(const QByteArray &json)
+QByteArray sanitizedJson(const QByteArray &json)
 {
     const QString text = QString::fromUtf8(json);
     QString plain;
     plain.reserve(text.size());
     for (const QChar c : text) {
-        if (changesDisplay(c) && c != u'\n') // the writer has escaped those of a text
+        if (changesDisplay(c) && c != u'\n') // newlines in strings are already escaped
             plain += u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QChar(u'0'));
         else
             plain += c;
@@ -65,12 +65,12 @@ QByteArray plainJson(const QByteArray &json)
     return plain.toUtf8();
 }
 
-QString firstNames(const QStringList &names, qsizetype most)
+QString joinFirstNames(const QStringList &names, qsizetype maxCount)
 {
-    const QString first = names.mid(0, most).join(u", "_s);
-    return names.size() <= most
+    const QString first = names.mid(0, maxCount).join(u", "_s);
+    return names.size() <= maxCount
                ? first
-               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - most));
+               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - maxCount));
 }
 
 } // namespace das

@@ -6,20 +6,21 @@
 
 namespace das {
 
-/// Whether `c` changes how the text around it is shown: a control character, which terminals may
-/// obey, a line separator, or a mark that turns the direction of what follows.
+/// Returns whether `c` can affect how the surrounding text is displayed: a control character, a
+/// line or paragraph separator, or a bidirectional formatting character.
 bool changesDisplay(QChar c);
 
-/// `text` with a blank for each such character but tabs; for line breaks too.
+/// Returns `text` with a space in place of each changesDisplay() character except tabs.
 QString oneLine(QString text);
 
-/// `text` with U+FFFD for each such character, but for tabs and the ends of its lines.
-QString plainLines(QString text);
+/// Returns `text` with U+FFFD in place of each changesDisplay() character except tabs and line
+/// endings, so that it is safe to print to a terminal.
+QString sanitizedLines(QString text);
 
-/// The same JSON with an escape for each such character in its texts.
-QByteArray plainJson(const QByteArray &json);
+/// Returns equivalent JSON in which each changesDisplay() character in a string is escaped.
+QByteArray sanitizedJson(const QByteArray &json);
 
-/// "a, b, c and 4 more": all names up to `most`, then how many follow.
-QString firstNames(const QStringList &names, qsizetype most);
+/// Joins at most `maxCount` names and counts the rest, as in "a, b, c and 4 more".
+QString joinFirstNames(const QStringList &names, qsizetype maxCount);
 
 } // namespace das

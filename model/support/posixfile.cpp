@@ -27,7 +27,7 @@ namespace {
 
 constexpr mode_t kModeBits = 07777;
 
-/// An open file that is closed at the end.
+/// Owns a file descriptor and closes it on destruction.
 class Descriptor {
 public:
     explicit Descriptor(int number) : m_number(number) {}
@@ -39,14 +39,14 @@ public:
     Q_DISABLE_COPY_MOVE(Descriptor)
 
     operator int() const { return m_number; }
-    /// A file system of the network says only now that it had no room.
+    /// Returns false on failure. A network file system may report a full disk only on close().
     bool close() { return ::close(std::exchange(m_number, -1)) == 0; }
 
 private:
     int m_number;
 };
 
-std::string native(const QString &path)
+std::string nativePath(const QString &path)
 {
     return QFile::encodeName(path).toStdString();
 }
@@ -61,11 +61,11 @@ QString writeFailure()
     return Text::tr("cannot be written");
 }
 
-/// Access lists and labels; a file system that has none is no failure. A list that lets others in
-/// has no place on a file whose mode does not.
+/// Copies extended attributes, such as ACLs and security labels, and ignores errors. ACLs are
+/// skipped if `mode` grants nothing to group and others, because the file must stay private.
 void copyAttributes(int from, int to, mode_t mode)
 {
-    constexpr QByteArrayView kAccessLists = "system.posix_acl_";
+    constexpr QByteArrayView kAclPrefix = "system.posix_acl_";
     const ssize_t size = ::flistxattr(from, nullptr, 0);
     if (size <= 0)
         return;
@@ -75,8 +75,8 @@ void copyAttributes(int from, int to, mode_t mode)
     for (const QByteArray &name : names.split('\0')) {
         const ssize_t length =
             name.isEmpty() ? -1 : ::fgetxattr(from, name.constData(), nullptr, 0);
-        const bool isList = name.startsWith(kAccessLists);
-        if (length < 0 || (isList && (mode & (S_IRWXG | S_IRWXO)) == 0))
+        const bool isAcl = name.startsWith(kAclPrefix);
+        if (length < 0 || (isAcl && (mode & (S_IRWXG | S_IRWXO)) == 0))
             continue;
         QByteArray value(length, Qt::Uninitialized);
         if (::fgetxattr(from, name.constData(), value.data(), size_t(length)) == length)
@@ -84,14 +84,15 @@ void copyAttributes(int from, int to, mode_t mode)
     }
 }
 
-/// What may not be given away stays with whoever writes it, as `cp -p` has it.
-Result<> setOwner(int file, const QString &path, const struct stat &model)
+/// Gives `file` the owner and group in `reference`. As with `cp -p`, lacking the permission to
+/// change the owner is not an error.
+Result<> setOwner(int file, const QString &path, const struct stat &reference)
 {
-    struct stat own {};
-    if (::fstat(file, &own) != 0)
+    struct stat current {};
+    if (::fstat(file, &current) != 0)
         return systemFailure(writeFailure(), path, errno);
-    if ((own.st_uid == model.st_uid && own.st_gid == model.st_gid) ||
-        ::fchown(file, model.st_uid, model.st_gid) == 0 || errno == EPERM)
+    if ((current.st_uid == reference.st_uid && current.st_gid == reference.st_gid) ||
+        ::fchown(file, reference.st_uid, reference.st_gid) == 0 || errno == EPERM)
         return {};
     return systemFailure(writeFailure(), path, errno);
 }
@@ -109,22 +110,23 @@ Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
     return {};
 }
 
-/// Fills the new file `to`; `from` is open and lends its owner and attributes.
-Result<> fill(const Descriptor &from, const struct stat &model, mode_t mode, const QString &to,
-              const QByteArray &bytes, bool withTimes)
+/// Creates the file `to` with `bytes`, and with the owner and extended attributes of the open file
+/// `from`, whose status is `reference`.
+Result<> createFileFrom(const Descriptor &from, const struct stat &reference, mode_t mode,
+                        const QString &to, const QByteArray &bytes, bool copiesTimes)
 {
     Descriptor file(
-        ::open(native(to).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
+        ::open(nativePath(to).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
     if (file < 0)
         return systemFailure(writeFailure(), to, errno);
     if (const Result<> written = writeAll(file, to, bytes); !written)
         return written;
-    if (const Result<> owned = setOwner(file, to, model); !owned)
+    if (const Result<> owned = setOwner(file, to, reference); !owned)
         return owned;
     copyAttributes(from, file, mode);
-    const std::array times{model.st_atim, model.st_mtim};
+    const std::array times{reference.st_atim, reference.st_mtim};
     if (::fchmod(file, mode & kModeBits) != 0 ||
-        (withTimes && ::futimens(file, times.data()) != 0) || !file.close())
+        (copiesTimes && ::futimens(file, times.data()) != 0) || !file.close())
         return systemFailure(writeFailure(), to, errno);
     return {};
 }
@@ -139,7 +141,7 @@ tl::unexpected<Error> systemFailure(const QString &what, const QString &path, in
 Result<std::optional<struct stat>> statusOf(const QString &path)
 {
     struct stat status {};
-    if (::lstat(native(path).c_str(), &status) == 0)
+    if (::lstat(nativePath(path).c_str(), &status) == 0)
         return status;
     if (errno == ENOENT || errno == ENOTDIR)
         return std::nullopt;
@@ -149,7 +151,7 @@ Result<std::optional<struct stat>> statusOf(const QString &path)
 Result<QString> realPathOf(const QString &path)
 {
     const std::unique_ptr<char, decltype(&std::free)> real(
-        ::realpath(native(path).c_str(), nullptr), &std::free);
+        ::realpath(nativePath(path).c_str(), nullptr), &std::free);
     if (real)
         return QFile::decodeName(real.get());
     const int error = errno;
@@ -164,7 +166,7 @@ Result<QString> realPathOf(const QString &path)
 
 Result<> copyFile(const QString &from, const QString &to)
 {
-    const Descriptor source(::open(native(from).c_str(), O_RDONLY | O_CLOEXEC));
+    const Descriptor source(::open(nativePath(from).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
         return systemFailure(readFailure(), from, errno);
@@ -174,16 +176,17 @@ Result<> copyFile(const QString &from, const QString &to)
     const QByteArray bytes = file.readAll();
     if (bytes.size() != status.st_size)
         return fail(Text::tr("was changed while it was read; try again"), from);
-    return fill(source, status, status.st_mode, to, bytes, true);
+    return createFileFrom(source, status, status.st_mode, to, bytes, true);
 }
 
-Result<> writeFileLike(const QString &model, int mode, const QString &to, const QByteArray &bytes)
+Result<> writeFileLike(const QString &reference, int mode, const QString &to,
+                       const QByteArray &bytes)
 {
-    const Descriptor source(::open(native(model).c_str(), O_RDONLY | O_CLOEXEC));
+    const Descriptor source(::open(nativePath(reference).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
-        return systemFailure(readFailure(), model, errno);
-    return fill(source, status, mode_t(mode), to, bytes, false);
+        return systemFailure(readFailure(), reference, errno);
+    return createFileFrom(source, status, mode_t(mode), to, bytes, false);
 }
 
 Result<> makeFolders(const QString &folder, const QString &root, int mode)
@@ -194,11 +197,11 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
     if (const Result<> made = makeFolders(parent, root, mode); !made)
         return made;
     struct stat owner {};
-    if (::stat(native(root).c_str(), &owner) != 0)
+    if (::stat(nativePath(root).c_str(), &owner) != 0)
         return systemFailure(readFailure(), root, errno);
-    if (::mkdir(native(folder).c_str(), 0700) != 0)
+    if (::mkdir(nativePath(folder).c_str(), 0700) != 0)
         return systemFailure(writeFailure(), folder, errno);
-    const Descriptor made(::open(native(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const Descriptor made(::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (made < 0)
         return systemFailure(writeFailure(), folder, errno);
     if (const Result<> owned = setOwner(made, folder, owner); !owned)
@@ -210,14 +213,14 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
 
 Result<> renameFile(const QString &from, const QString &to)
 {
-    if (std::rename(native(from).c_str(), native(to).c_str()) != 0)
+    if (std::rename(nativePath(from).c_str(), nativePath(to).c_str()) != 0)
         return systemFailure(Text::tr("cannot be replaced"), to, errno);
     return {};
 }
 
 Result<> removeFile(const QString &path)
 {
-    if (::unlink(native(path).c_str()) != 0 && errno != ENOENT && errno != ENOTDIR)
+    if (::unlink(nativePath(path).c_str()) != 0 && errno != ENOENT && errno != ENOTDIR)
         return systemFailure(Text::tr("cannot be removed"), path, errno);
     return {};
 }
@@ -227,10 +230,11 @@ Result<> syncFileSystems(const QStringList &folders)
     QSet<dev_t> synced;
     for (const QString &folder : folders) {
         struct stat status {};
-        if (::stat(native(folder).c_str(), &status) != 0 || synced.contains(status.st_dev))
+        if (::stat(nativePath(folder).c_str(), &status) != 0 || synced.contains(status.st_dev))
             continue;
         synced.insert(status.st_dev);
-        const Descriptor opened(::open(native(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+        const Descriptor opened(
+            ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (opened < 0 || ::syncfs(opened) != 0)
             return systemFailure(writeFailure(), folder, errno);
     }
@@ -238,7 +242,7 @@ Result<> syncFileSystems(const QStringList &folders)
 }
 
 FolderLock::FolderLock(const QString &folder)
-    : m_folder(::open(native(folder).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
+    : m_folder(::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
       m_isHeld(m_folder >= 0 && ::flock(m_folder, LOCK_EX | LOCK_NB) == 0)
 {
 }

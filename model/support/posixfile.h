@@ -1,5 +1,10 @@
 #pragma once
 
+/// \file
+/// File operations that preserve owner, mode, ACLs and timestamps, which Qt's file classes do not.
+/// apply/ uses them to change installation folders. Changes are durable only after
+/// syncFileSystems(). A function fails if a system call fails; the error has the path and reason.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -12,42 +17,44 @@
 
 namespace das {
 
-/// Files with owner, mode, access lists and times as they were. Nothing is on the disk before
-/// syncFileSystems(). Errors name the file and the reason of the system.
-
-/// The failure of a system call on `path`; `what` says what was tried: "cannot be written".
+/// Returns the error for a system call on `path` that failed with the errno value `error`. The
+/// message starts with `what`, such as "cannot be written".
 tl::unexpected<Error> systemFailure(const QString &what, const QString &path, int error);
 
-/// lstat(); nothing where there is no such file.
+/// Returns the result of lstat(), or std::nullopt if the file does not exist.
 Result<std::optional<struct stat>> statusOf(const QString &path);
 
-/// The path without symbolic links, of a file that is there or of a new one in a folder that is.
+/// Returns `path` with all symbolic links resolved. The path does not have to exist, but a
+/// dangling link is an error.
 Result<QString> realPathOf(const QString &path);
 
-/// Copies to a file that must not exist, with owner, mode, extended attributes and times.
+/// Copies a file with its owner, mode, extended attributes and timestamps. Fails if `to` exists or
+/// the size of `from` changes while it is read.
 Result<> copyFile(const QString &from, const QString &to);
 
-/// Writes a file that must not exist. Owner and extended attributes are those of `model`, but not
-/// its access lists where `mode` closes the file to others; no moment shows more than `mode` does.
-Result<> writeFileLike(const QString &model, int mode, const QString &to, const QByteArray &bytes);
+/// Creates the file `to` with the owner and extended attributes of the file `reference`. ACLs are
+/// not copied if `mode` makes the file private. Fails if `to` exists.
+Result<> writeFileLike(const QString &reference, int mode, const QString &to,
+                       const QByteArray &bytes);
 
-/// Of folders that hold passwords.
+/// The mode of folders that contain passwords.
 inline constexpr int kPrivateFolderMode = 0700;
 
-/// Makes a folder and its missing parents below `root`, which is there, owned as `root` is.
+/// Creates `folder` and its missing parents inside the existing folder `root`, with root's owner.
 Result<> makeFolders(const QString &folder, const QString &root, int mode);
 
-/// rename(), which replaces `to` in one step.
+/// Renames `from` and atomically replaces `to` if it exists.
 Result<> renameFile(const QString &from, const QString &to);
 
-/// Removes a file; it may be missing.
+/// Removes a file. A missing file is not an error.
 Result<> removeFile(const QString &path);
 
-/// Waits until all that was written to the file systems of these folders is on the disk, as
-/// `sync -f` does in the scripts. A folder that is not there has none.
+/// Flushes the file systems that contain `folders` to disk, like `sync -f`. Folders that do not
+/// exist are skipped.
 Result<> syncFileSystems(const QStringList &folders);
 
-/// Holds a folder for one at a time, until it goes or its process ends, however that ends.
+/// Tries to take an exclusive flock() on a folder without blocking. The lock is released when the
+/// object is destroyed or the process ends.
 class FolderLock {
 public:
     explicit FolderLock(const QString &folder);

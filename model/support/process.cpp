@@ -10,7 +10,7 @@ namespace das {
 
 using namespace Qt::StringLiterals;
 
-qint64 serverOf(const QString &pidFile)
+qint64 readServerPid(const QString &pidFile)
 {
     constexpr qint64 kMaxNumberLength = 32;
     const QByteArray option = "-Dcarbon.home=";
@@ -33,8 +33,8 @@ qint64 serverOf(const QString &pidFile)
 
 void waitForEnd(QProcess &process, const CancelCheck &isCancelled)
 {
-    constexpr int kAskAfter = 100; // ms
-    while (!process.waitForFinished(kAskAfter) && process.state() != QProcess::NotRunning) {
+    constexpr int kPollIntervalMs = 100;
+    while (!process.waitForFinished(kPollIntervalMs) && process.state() != QProcess::NotRunning) {
         if (isCancelled())
             process.kill();
     }

@@ -8,12 +8,12 @@ class QProcess;
 
 namespace das {
 
-/// The process of the server that wrote this wso2carbon.pid into its installation folder; 0 if it
-/// does not run. The file outlives it, and another process may get its number (facts: launcher,
-/// process id).
-qint64 serverOf(const QString &pidFile);
+/// Returns the process ID in the wso2carbon.pid file `pidFile`, or 0 if that server is not running.
+/// The command line of the process is checked too, because the file outlives the server and the ID
+/// may be reused (facts: launcher, process id).
+qint64 readServerPid(const QString &pidFile);
 
-/// Waits until the process has ended; kills it when it is cancelled.
+/// Blocks until `process` has finished, and kills it if `isCancelled` returns true.
 void waitForEnd(QProcess &process, const CancelCheck &isCancelled);
 
 } // namespace das

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Defines Result, the return type of operations that can fail with a message for the user.
+
 #include "support/literals.h"
 
 #include <QString>
@@ -16,27 +19,31 @@ class [[nodiscard]] expected;
 
 namespace das {
 
-/// Why something failed, in words for a user.
+/// Describes a failure to the user.
 struct Error {
-    QString message;    ///< one sentence: what failed, and what to try
-    QString file = {};  ///< empty if none
-    int line = 0;       ///< counted from 1; 0 if none
-    QString where = {}; ///< key of the plan whose value mends it, as in Issue; empty if none
+    /// One sentence that states what failed and what to try.
+    QString message;
+    /// The file that the error refers to, or empty.
+    QString file = {};
+    /// The one-based line number in `file`, or 0 if unknown.
+    int line = 0;
+    /// The key of the plan setting that must be corrected, as in Issue::where, or empty.
+    QString where = {};
 
-    /// "FILE:LINE: message", without the parts that are empty.
+    /// Returns "FILE:LINE: message", omitting the parts that are not set.
     QString text() const;
 
     bool operator==(const Error &) const = default;
 };
 
-/// A value, or the reason why there is none.
+/// Holds either a value or an Error.
 template <typename T = void>
 using Result = tl::expected<T, Error>;
 
-/// What a function that returns a Result returns on failure.
+/// Returns an error that converts to any Result.
 tl::unexpected<Error> fail(QString message, QString file = {}, int line = 0);
 
-/// The same, where the value at that key of the plan is to blame.
+/// Returns `error` as a failed Result and attributes it to the plan setting with the key `where`.
 inline tl::unexpected<Error> failAt(QString where, Error error)
 {
     error.where = std::move(where);

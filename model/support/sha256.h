@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// As sha256sum prints it.
+/// Returns the SHA-256 hash of `bytes` in lowercase hexadecimal, as sha256sum prints it.
 QString sha256Of(const QByteArray &bytes);
 
 } // namespace das

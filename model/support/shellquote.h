@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// `text` as one word of a POSIX shell: as it is where nothing in it means anything to a shell,
-/// else in single quotes.
+/// Returns `text` as one POSIX shell word. It is single-quoted only if it is empty or contains
+/// characters that may be special to the shell.
 QString shellQuoted(const QString &text);
 
 } // namespace das

@@ -6,7 +6,7 @@
 
 namespace das {
 
-/// `Text::tr(...)`: a text for people, outside the classes of Qt that have a tr() of their own.
+/// Provides Text::tr(), which translates user-visible texts outside QObject classes.
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(das)
 };

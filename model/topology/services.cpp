@@ -144,7 +144,7 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
                                        databaseBox(all, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         services.append(hBase(plan, state));
-        if (profile != nullptr && profile->traits.analyticsFileSystem)
+        if (profile != nullptr && profile->traits.hasAnalyticsFileSystem)
             services.append(hdfs(plan, state));
     }
     if (plan.deploymentSync.kind == SyncKind::Svn)

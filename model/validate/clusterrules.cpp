@@ -89,7 +89,7 @@ void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
 void checkVaultHasCipherTool(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.secureVault && input.profile != nullptr &&
-        !input.profile->traits.cipherTool)
+        !input.profile->traits.hasCipherTool)
         issues.add(
             u"cluster/secureVault"_s,
             Text::tr("%1 cannot use Secure Vault").arg(input.profile->title),
@@ -104,7 +104,7 @@ void checkVaultHasCipherTool(const RuleInput &input, Issues &issues)
 void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 {
     if (!input.plan.cluster.secureVault || input.profile == nullptr ||
-        !input.profile->traits.cipherTool)
+        !input.profile->traits.hasCipherTool)
         return;
     QStringList names;
     for (const NodePlan &node : input.plan.nodesWith(Role::Analyzer))

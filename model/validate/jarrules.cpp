@@ -14,7 +14,7 @@ namespace {
 /// jar qualifies only if it is an OSGi bundle.
 const JarSurvey *findLocalJar(const RuleInput &input, JarKind kind)
 {
-    const QList<JarSurvey> &jars = input.packs.jars.around;
+    const QList<JarSurvey> &jars = input.packs.jars.discovered;
     const auto found = std::ranges::find_if(jars, [kind](const JarSurvey &jar) {
         return jar.kind == kind && (jar.isBundle || kind != JarKind::SvnKit);
     });
@@ -25,7 +25,7 @@ const JarSurvey *findLocalDriver(const RuleInput &input, const DatabaseType &typ
 {
     if (isMySql(type))
         return findLocalJar(input, JarKind::ConnectorJ);
-    const QList<JarSurvey> &jars = input.packs.jars.around;
+    const QList<JarSurvey> &jars = input.packs.jars.discovered;
     const auto found = std::ranges::find(jars, QString(type.download.name), &JarSurvey::name);
     return found == jars.end() ? nullptr : &*found;
 }
@@ -63,8 +63,8 @@ void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
 void checkUnreadableJars(const RuleInput &input, Issues &issues)
 {
     const auto check = [&](const QString &planKey, const QString &path, const Fix &fix) {
-        const auto jar = input.packs.jars.named.constFind(path);
-        if (!path.isEmpty() && jar != input.packs.jars.named.constEnd() && !jar->wasRead)
+        const auto jar = input.packs.jars.inPlan.constFind(path);
+        if (!path.isEmpty() && jar != input.packs.jars.inPlan.constEnd() && !jar->wasRead)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), fix);
     };
@@ -113,7 +113,7 @@ Fix svnClientFix(const RuleInput &input)
         if (const JarSurvey *jar = findLocalJar(input, kind))
             jars.append(jar->path);
     }
-    const QList<JarSurvey> &localJars = input.packs.jars.around;
+    const QList<JarSurvey> &localJars = input.packs.jars.discovered;
     for (const JarSource &missingJar : missingSvnJars(jars)) {
         const auto found = std::ranges::find(localJars, QString(missingJar.name), &JarSurvey::name);
         if (found == localJars.end())

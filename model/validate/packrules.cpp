@@ -181,7 +181,7 @@ void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        for (const DataSourcesCopy &copy : pack.survey.copies)
+        for (const InvalidDatasourceFile &copy : pack.survey.invalidDatasourceFiles)
             issues.add(
                 pack.planKey,
                 copy.repeated.isEmpty()
@@ -199,7 +199,7 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
     const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        if (!pack.survey.withoutInsert.filter(server, Qt::CaseInsensitive).isEmpty())
+        if (!pack.survey.databasesWithoutInsertQuery.filter(server, Qt::CaseInsensitive).isEmpty())
             issues.add(
                 pack.planKey,
                 u"%1: %2"_s.arg(
@@ -255,7 +255,7 @@ void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
 void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 {
     const auto keepsOldRegistryMount = [](const PackSurvey &home) {
-        return home.hasOneRegistry && (home.nodeId || home.processId);
+        return home.mountsShareInstance && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
         std::ranges::any_of(input.packs.homes, keepsOldRegistryMount))
@@ -292,7 +292,7 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        if (pack.isHome() || (pack.survey.edited.isEmpty() && !pack.survey.holdsBundle))
+        if (pack.isHome() || (pack.survey.edited.isEmpty() && !pack.survey.containsNodeBundle))
             continue;
         const QString evidence = pack.survey.edited.isEmpty()
                                      ? Text::tr("it contains a das-setup folder")

@@ -34,7 +34,7 @@ void addIssueForHomes(const RuleInput &input, Issues &issues, Predicate isAffect
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForHomes(
-        input, issues, [](const PackSurvey &home) { return home.hasStockAdministrator; },
+        input, issues, [](const PackSurvey &home) { return home.hasStockAdminPassword; },
         Text::tr("The administrator still has the default password, admin: %1"),
         Text::tr("Anyone could sign in to the management console."),
         Text::tr("Before the first start, change it in AdminUser of user-mgt.xml on all nodes; "
@@ -76,7 +76,7 @@ void checkCertificateExpiry(const RuleInput &input, Issues &issues)
     const QString renewalInstruction = Text::tr(
         "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
     const auto isExpired = [&now](const PackSurvey &home) {
-        return home.certificate && home.certificate->end <= now;
+        return home.certificate && home.certificate->expiryTime <= now;
     };
     addIssueForHomes(
         input, issues, isExpired, Text::tr("The certificate of the server has expired: %1"),
@@ -86,7 +86,7 @@ void checkCertificateExpiry(const RuleInput &input, Issues &issues)
         input, issues,
         [&](const PackSurvey &home) {
             return home.certificate && !isExpired(home) &&
-                   home.certificate->end <= now.addDays(kExpiryWarningDays);
+                   home.certificate->expiryTime <= now.addDays(kExpiryWarningDays);
         },
         Text::tr("The certificate of the server expires within %1 days: %2")
             .arg(QString::number(kExpiryWarningDays), u"%1"_s),

@@ -22,7 +22,7 @@ bool usesHBase(const RuleInput &input)
 bool usesHdfs(const RuleInput &input)
 {
     return usesHBase(input) && input.profile != nullptr &&
-           input.profile->traits.analyticsFileSystem;
+           input.profile->traits.hasAnalyticsFileSystem;
 }
 
 void checkEmptyZooKeeperQuorum(const RuleInput &input, Issues &issues)

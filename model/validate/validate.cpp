@@ -85,8 +85,8 @@ void Issues::removeIssuesHiddenByIpv6()
 
 JarSurvey RuleInput::jar(const QString &path) const
 {
-    const auto found = packs.jars.named.constFind(path);
-    return found == packs.jars.named.constEnd() ? jarNamed(path) : *found;
+    const auto found = packs.jars.inPlan.constFind(path);
+    return found == packs.jars.inPlan.constEnd() ? surveyJarName(path) : *found;
 }
 
 bool RuleInput::hasInspectedPacks() const

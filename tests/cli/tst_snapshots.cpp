@@ -272,7 +272,7 @@ private slots:
                 QCOMPARE(paths.filter(QLatin1StringView(name)).size(), aliases.contains(name));
             for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
                 QByteArray known = bytes;
-                for (const QString &place : placesOfSecrets(bytes))
+                for (const QString &place : secretPlaceholdersIn(bytes))
                     known.replace(place.toLatin1(), "admin");
                 known.replace("[admin]", "admin").replace("[wso2carbon]", "admin");
                 QCOMPARE(name + secretNamesIn(known).join(u' '), name);

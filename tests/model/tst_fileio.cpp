@@ -123,10 +123,10 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
-        QCOMPARE(*writeKeepingOlder(path, "one"), false);
-        QCOMPARE(*writeKeepingOlder(path, "one"), false);
+        QCOMPARE(*writeFileWithBackupCopy(path, "one"), false);
+        QCOMPARE(*writeFileWithBackupCopy(path, "one"), false);
         QVERIFY(!QFileInfo::exists(path + u'~'));
-        QCOMPARE(*writeKeepingOlder(path, "two"), true);
+        QCOMPARE(*writeFileWithBackupCopy(path, "two"), true);
         QCOMPARE(*readFile(path + u'~'), QByteArray("one"));
         QCOMPARE(*readFile(path), QByteArray("two"));
     }

@@ -56,7 +56,7 @@ void addSource(Homes &homes, const QString &conf, const QString &database, const
 /// The metrics stay outside of it.
 void addOwnVault(Homes &homes, const QString &conf)
 {
-    if (!homes.opened.profile->traits.cipherTool)
+    if (!homes.opened.profile->traits.hasCipherTool)
         return;
     for (const QString &file : {kMaster, kStores})
         homes.editAll(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,

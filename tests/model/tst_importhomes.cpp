@@ -124,7 +124,7 @@ private slots:
         plan.deploymentSync.autoCommitNode = plan.nodes[1].id;
         plan.cluster.domain = u"wso2.\u00e4\u20ac"_s;
         plan.spark.symbolicLink = u"/srv/a b/c"_s;
-        plan.eventProcessor.persistence = !profileById(product)->traits.haPersistence;
+        plan.eventProcessor.persistence = !profileById(product)->traits.supportsHaPersistence;
         plan.nodes[0].port = 4010;
         plan.nodes[0].portOffset += 2;
         Homes homes(plan, u"other values"_s);
@@ -358,7 +358,7 @@ private slots:
                                  u"axis2.xml"_s, true};
         QVERIFY(imported->settings.contains(domain));
 
-        useLanguage(u"ar"_s, Values::Isolated);
+        useLanguage(u"ar"_s, BidiIsolation::On);
         const auto inArabic = importHomes(homes.opened);
         useLanguage(u"en"_s);
         QVERIFY_OK(inArabic);

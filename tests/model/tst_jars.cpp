@@ -101,7 +101,7 @@ private slots:
                                             m_folder->filePath(u"packs/wso2das-3.0.0.zip"_s),
                                             {m_folder->filePath(u"home"_s)}});
         QStringList ours;
-        for (const JarSurvey &jar : jars.around) {
+        for (const JarSurvey &jar : jars.discovered) {
             if (jar.path.startsWith(m_folder->path()))
                 ours.append(jar.path);
         }
@@ -147,10 +147,10 @@ private slots:
         plan.connection().driverJar = write(u"guava.jar"_s, bundle("com.google.guava", "19.0"));
         plan.deploymentSync.clientJars = {write(u"svnkit-all.jar"_s, kNoBundle),
                                           write(u"trilead-ssh2-1.0.0-build217.jar"_s, kNoBundle)};
-        JarPlaces places;
+        JarSearchPaths places;
         for (const QString &jar :
              plan.deploymentSync.clientJars + QStringList(plan.connection().driverJar))
-            places.named.insert(jar, jar);
+            places.inPlan.insert(jar, jar);
         QStringList errors;
         for (const Issue &issue : issuesOf(plan, surveyJars(places))) {
             if (issue.severity == Severity::Error)
@@ -205,8 +205,8 @@ private slots:
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         plan.connection().driverJar = u"/tmp/no-such-driver.jar"_s;
-        JarPlaces places;
-        places.named.insert(plan.connection().driverJar, plan.connection().driverJar);
+        JarSearchPaths places;
+        places.inPlan.insert(plan.connection().driverJar, plan.connection().driverJar);
         const QList<Issue> issues = issuesOf(plan, surveyJars(places));
         const auto told = std::ranges::find(issues, u"jar.unreadable"_s, &Issue::id);
         QVERIFY(told != issues.end());

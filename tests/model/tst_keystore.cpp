@@ -49,7 +49,7 @@ private slots:
         QVERIFY(!stock.isEmpty());
         const auto found = serverCertificate(stock, u"WSO2carbon"_s);
         QVERIFY(found.has_value());
-        QCOMPARE(found->end, QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
+        QCOMPARE(found->expiryTime, QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
         QVERIFY(found->isStock);
         QVERIFY(!serverCertificate(stock, u"b"_s)); // has no key
         const auto own =

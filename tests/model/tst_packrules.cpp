@@ -123,7 +123,7 @@ void TestPackRules::original_pack_has_a_clean_survey()
     PackSurvey clean;
     clean.path = survey.path;
     clean.productId = tree.isEmpty() ? kSamplePackProduct : tree;
-    clean.hasStockAdministrator = true; // rules ask homes for it
+    clean.hasStockAdminPassword = true; // rules ask homes for it
     clean.hasStockKeyPassword = !tree.isEmpty();
     QCOMPARE(survey.missing, QStringList());
     QCOMPARE(survey.edited, QStringList());
@@ -166,7 +166,7 @@ void TestPackRules::traces_of_earlier_use_are_found()
     QCOMPARE(survey.nodeId.has_value(), found == u"id"_s);
     QCOMPARE(!survey.hazelcastXml.isEmpty(), found == u"hazelcast"_s);
     QCOMPARE(survey.processId.has_value(), found == u"pid"_s);
-    QCOMPARE(survey.holdsBundle, found == u"bundle"_s);
+    QCOMPARE(survey.containsNodeBundle, found == u"bundle"_s);
 }
 
 void TestPackRules::configured_files_are_detected_data()
@@ -219,8 +219,8 @@ void TestPackRules::copies_of_datasource_files_are_found_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QByteArray>("content"); // null: that of master-datasources.xml
-    QTest::addColumn<QList<DataSourcesCopy>>("copies");
-    using Copies = QList<DataSourcesCopy>;
+    QTest::addColumn<QList<InvalidDatasourceFile>>("copies");
+    using Copies = QList<InvalidDatasourceFile>;
     QTest::newRow("copy") << u"old-datasources.xml"_s << QByteArray()
                           << Copies{{u"old-datasources.xml"_s, {u"WSO2_CARBON_DB"_s}}};
     QTest::newRow("copy that is read first")
@@ -240,11 +240,13 @@ void TestPackRules::copies_of_datasource_files_are_found()
 {
     QFETCH(QString, name);
     QFETCH(QByteArray, content);
-    QFETCH(QList<DataSourcesCopy>, copies);
+    QFETCH(QList<InvalidDatasourceFile>, copies);
     const QString folder = kConfiguration + u"datasources/"_s;
     if (content.isNull())
         content = (*samplePack()->read(folder + u"master-datasources.xml"_s))->bytes;
-    QVERIFY(FakePack({{folder + name, content}}).survey(u"wso2das-3.0.0"_s).copies == copies);
+    QVERIFY(
+        FakePack({{folder + name, content}}).survey(u"wso2das-3.0.0"_s).invalidDatasourceFiles ==
+        copies);
 }
 
 void TestPackRules::pid_file_is_matched_to_a_running_server()
@@ -260,14 +262,14 @@ void TestPackRules::pid_file_is_matched_to_a_running_server()
     const QTemporaryDir copied;
     const QString file = home.filePath(u"wso2carbon.pid"_s);
     const test::StandInServer server(home.path());
-    QCOMPARE(serverOf(file), server.process());
+    QCOMPARE(readServerPid(file), server.process());
     QVERIFY(QFile::copy(file, copied.filePath(u"wso2carbon.pid"_s)));
-    QCOMPARE(serverOf(copied.filePath(u"wso2carbon.pid"_s)), 0);
+    QCOMPARE(readServerPid(copied.filePath(u"wso2carbon.pid"_s)), 0);
     // Its number belongs to another process by now, or to none.
     const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
     for (const QByteArray &pid : {own + '\n', QByteArray("99999999\n"), QByteArray("abc")}) {
         QVERIFY_OK(writeFile(file, pid, kPublicFile));
-        QCOMPARE(serverOf(file), 0);
+        QCOMPARE(readServerPid(file), 0);
     }
 }
 
@@ -373,10 +375,10 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         });
     row("administrator as it came", {u"hint pack.administrator nodes/0/home"_s},
         u"admin: intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).hasStockAdministrator = true;
+            home(p, packs, 0).hasStockAdminPassword = true;
             home(p, packs, 1);
-            home(p, packs, 2).hasStockAdministrator = true;
-            packs.source->hasStockAdministrator = true; // as every pack
+            home(p, packs, 2).hasStockAdminPassword = true;
+            packs.source->hasStockAdminPassword = true; // as every pack
         });
     row("key store as it came",
         {u"hint pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s}, u"intake2"_s,
@@ -402,8 +404,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                   "<rdbms-configuration><database "
                                   "name='h2'><recordMergeQuery/></database><database "
                                   "name='mysql'/></rdbms-configuration>"}});
-            packs.source->withoutInsert = pack.survey(kNewest).withoutInsert;
-            QCOMPARE(packs.source->withoutInsert, {u"mysql"_s});
+            packs.source->databasesWithoutInsertQuery =
+                pack.survey(kNewest).databasesWithoutInsertQuery;
+            QCOMPARE(packs.source->databasesWithoutInsertQuery, {u"mysql"_s});
         });
     row("a scheme that only the nodes have", {u"warning pack.membership source"_s}, u"membership"_s,
         [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::Keep; });
@@ -417,7 +420,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         [home](ClusterPlan &p, PackSurveys &packs) {
             p.databases.configRegistry.name = u"configdb"_s;
             PackSurvey &survey = home(p, packs, 0);
-            survey.hasOneRegistry = true;
+            survey.mountsShareInstance = true;
             survey.processId = 1;
         });
     row("hazelcast.xml",
@@ -431,9 +434,10 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
          u"warning pack.datasources nodes/0/home"_s},
         u"the server also loads a-datasources.xml, which defines A, B again"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->copies = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
-                                    {u"b-datasources.xml"_s, {}}};
-            home(p, packs, 0).copies = packs.source->copies.first(1);
+            packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
+                                                    {u"b-datasources.xml"_s, {}}};
+            home(p, packs, 0).invalidDatasourceFiles =
+                packs.source->invalidDatasourceFiles.first(1);
         });
     row("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
@@ -441,7 +445,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             home(p, packs, 0).edited = {u"a"_s}; // is what a home is for
         });
     row("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->holdsBundle = true; });
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->containsNodeBundle = true; });
     row("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
         [](ClusterPlan &, PackSurveys &packs) { packs.source->drivers.clear(); });
     row("driver in the plan", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {

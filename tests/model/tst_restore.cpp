@@ -72,7 +72,7 @@ private slots:
         QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Replace));
         QCOMPARE(readFile(edited).value(), "stock\n");
         const BackupSet set = backupSets(homes().first()).value().last();
-        QCOMPARE(readFile(set.written(set.files.first())).value(), "by hand\n");
+        QCOMPARE(readFile(set.writtenCopyPath(set.files.first())).value(), "by hand\n");
     }
 
     void undo_refuses_if_another_deployment_followed()
@@ -90,7 +90,7 @@ private slots:
         write("one\n", false);
         const test::Tree one = tree();
         const BackupSet set = backupSets(homes().last()).value().first();
-        put(set.saved(set.files.first()), "damaged\n");
+        put(set.savedCopyPath(set.files.first()), "damaged\n");
         QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
         QCOMPARE(test::firstDifference(tree(), one), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
@@ -103,7 +103,7 @@ private slots:
         write("one\n", false);
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
-        QCOMPARE(::chown(qPrintable(ownerModel(homes().first())), owner, owner), 0);
+        QCOMPARE(::chown(qPrintable(ownerReferenceFile(homes().first())), owner, owner), 0);
         // Capabilities belong to a thread, so the other tests keep theirs.
         const auto restoreWithoutSetuid = [this]() -> Result<RestoreOutcome> {
             __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};

@@ -203,11 +203,11 @@ private slots:
     void arguments_are_isolated_in_right_to_left_languages()
     {
         const char *source = "%1 and %2 have the same host name, %3";
-        useLanguage(u"ar"_s, Values::Isolated);
+        useLanguage(u"ar"_s, BidiIsolation::On);
         const QString isolated = QCoreApplication::translate("das", source);
         useLanguage(u"ar"_s);
         const QString plain = QCoreApplication::translate("das", source);
-        useLanguage(u"de"_s, Values::Isolated);
+        useLanguage(u"de"_s, BidiIsolation::On);
         const QString german = QCoreApplication::translate("das", source);
         useLanguage(u"en"_s);
         QVERIFY(isolated.contains(u"\u2068%1\u2069"_s) && isolated.contains(u"\u2068%3\u2069"_s));

@@ -133,7 +133,7 @@ void TestWithoutHBase::every_record_store_uses_mysql()
         const OverlayPack home(**pack, *changes);
         const auto urls = valuesIn(home, sources, dataSource + u"/definition/configuration/url"_s);
         QVERIFY_OK(urls);
-        QCOMPARE_EQ(urls->size(), profile.traits.analyticsFileSystem ? 3 : 2);
+        QCOMPARE_EQ(urls->size(), profile.traits.hasAnalyticsFileSystem ? 3 : 2);
         for (const QString &url : *urls)
             QVERIFY2(url.startsWith(u"jdbc:mysql://192.0.2.53:3306/analytics_"_s), qPrintable(url));
         const auto types = valuesIn(home, sources, dataSource + u"/definition/@type"_s);

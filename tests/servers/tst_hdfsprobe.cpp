@@ -23,7 +23,7 @@ namespace {
 QList<ProbeTask> tasksFor(const QString &hdfs, bool hasFileSystem = true)
 {
     ProductProfile profile;
-    profile.traits.analyticsFileSystem = hasFileSystem;
+    profile.traits.hasAnalyticsFileSystem = hasFileSystem;
     ProbeInput input;
     input.profile = &profile;
     input.plan.eventStore.kind = EventStoreKind::HBase;

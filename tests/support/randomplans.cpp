@@ -247,7 +247,7 @@ void chooseSettings(ClusterPlan &plan, const ProductProfile &profile, RandomChoo
         plan.spark.masterCount = 1 + chooser.randomIndex(analyzerCount);
         plan.spark.symbolicLink = chooser.hasChanceOneIn(3) ? QString() : u"/opt/das link"_s;
     }
-    if (profile.traits.haPersistence && plan.nodesWith(Role::Receiver).size() >= 2)
+    if (profile.traits.supportsHaPersistence && plan.nodesWith(Role::Receiver).size() >= 2)
         plan.eventProcessor.persistence = chooser.hasChanceOneIn(2);
 }
 

@@ -229,7 +229,8 @@ private slots:
                                .kind = JarKind::ConnectorJ,
                                .version = QVersionNumber(5, 1, 49),
                                .wasRead = true};
-        session.setHomeAndJarSurveys({}, {.named = {{driver.path, driver}}, .around = {driver}});
+        session.setHomeAndJarSurveys({},
+                                     {.inPlan = {{driver.path, driver}}, .discovered = {driver}});
         QCOMPARE(session.plan().connection().driverJar, driver.path);
         QVERIFY(!session.isModified());
         QVERIFY(isStartPlan(session.plan()));

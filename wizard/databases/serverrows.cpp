@@ -237,7 +237,7 @@ void ServerRows::chooseDriverJar()
         [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool usesNewDriverClass = jarNamed(path).isNewConnectorJ();
+                const bool usesNewDriverClass = surveyJarName(path).isNewConnectorJ();
                 connection.driverJar = path;
                 connection.driverClass = connection.type->driverClasses[usesNewDriverClass ? 1 : 0];
             });

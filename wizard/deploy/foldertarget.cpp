@@ -203,8 +203,8 @@ void FolderTarget::finishWork(const Result<QStringList> &paths)
     m_fields->setEnabled(true);
     if (paths) {
         DeployMessage message = showWritten();
-        if (std::ranges::any_of(*paths,
-                                [](const QString &path) { return path.endsWith(kOlderSuffix); }))
+        if (std::ranges::any_of(
+                *paths, [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
             message.detail +=
                 u' ' + tr("Replaced files are kept, with ~ at the end of their names.");
         return emit finished(DeployPhase::Written, message);

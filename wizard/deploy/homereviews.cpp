@@ -20,7 +20,7 @@ Result<> fillIn(HomeReview &review, const ClusterWork &input, const NodePlan &no
     const Result<std::unique_ptr<PackSource>> pack = openPackOf(*input.profile, node.home);
     if (!pack)
         return tl::unexpected(pack.error());
-    review.server = runningServer(**pack, *input.profile);
+    review.server = serverProcessId(**pack, *input.profile);
     const Result<NodeChanges> changes = WorkChanges(input).of({node, node.home});
     if (!changes)
         return tl::unexpected(changes.error());
@@ -60,7 +60,7 @@ void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *pro
     QStringList running;
     for (const NodeFolder &folder : profile == nullptr ? QList<NodeFolder>() : folders) {
         const Result<std::unique_ptr<PackSource>> pack = openPack(folder.path);
-        const qint64 process = pack ? runningServer(**pack, *profile) : 0;
+        const qint64 process = pack ? serverProcessId(**pack, *profile) : 0;
         if (process != 0)
             running.append(
                 HomesTarget::tr("%1, process %2").arg(folder.nodeId, QString::number(process)));

@@ -28,7 +28,7 @@ void addHostService(QList<HadoopHost> &hosts, const QString &name, const QString
 
 bool usesHdfs(const ProductProfile *profile)
 {
-    return profile != nullptr && profile->traits.analyticsFileSystem;
+    return profile != nullptr && profile->traits.hasAnalyticsFileSystem;
 }
 
 QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs)

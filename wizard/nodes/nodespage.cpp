@@ -141,7 +141,7 @@ void NodesPage::load(const ClusterPlan &plan)
     // Show the option to save the event processor's state only if this product version supports it
     // in high-availability mode (facts: event processing, state).
     const ProductProfile *profile = session().profile();
-    m_persistenceRow->setVisible(profile != nullptr && profile->traits.haPersistence);
+    m_persistenceRow->setVisible(profile != nullptr && profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
     updateTabIcons();

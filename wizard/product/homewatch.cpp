@@ -24,12 +24,12 @@ HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m
     scheduleScanIfChanged();
 }
 
-JarPlaces HomeWatch::pathsToScan() const
+JarSearchPaths HomeWatch::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
-    JarPlaces places{{}, m_session.resolvePath(plan.source), {}};
+    JarSearchPaths places{{}, m_session.resolvePath(plan.source), {}};
     for (const QString &jar : jarsOf(plan))
-        places.named.insert(jar, m_session.resolvePath(jar));
+        places.inPlan.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
         if (!node.filesPath().isEmpty())
             places.homes.append(node.filesPath());

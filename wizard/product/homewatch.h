@@ -25,14 +25,14 @@ public:
     explicit HomeWatch(PlanSession &session, QObject *parent = nullptr);
 
 private:
-    JarPlaces pathsToScan() const;
+    JarSearchPaths pathsToScan() const;
     void scheduleScanIfChanged();
     void startScan();
 
     PlanSession &m_session;
     QTimer m_scanDelay; ///< Delays the scan until the user pauses typing.
     /// The jar, product pack and installation folder paths that the latest scan examined.
-    std::optional<JarPlaces> m_lastScannedPaths;
+    std::optional<JarSearchPaths> m_lastScannedPaths;
     /// The plan's product ID at the latest scan. It is used for installation folders whose version
     /// cannot be detected from their files.
     QString m_product;

@@ -61,7 +61,7 @@ void JarButton::onDownloadsFinished()
     QStringList downloadPageUrls;
     for (int i = 0; i < m_requestedJars.size(); ++i) {
         const Result<QString> path = m_watcher.resultAt(i);
-        const JarSource manualDownloadSource = withoutMaven(m_requestedJars[i]);
+        const JarSource manualDownloadSource = manualDownloadFor(m_requestedJars[i]);
         if (path) {
             paths.append(*path);
         } else if (!downloadPageUrls.contains(manualDownloadSource.page)) {
@@ -88,7 +88,7 @@ void JarButton::addJarsToPlan(const QStringList &paths)
 {
     QStringList missing;
     for (const JarSource &jar : missingJars(m_session.plan(), m_session.packs()))
-        missing += {jar.name, withoutMaven(jar).name};
+        missing += {jar.name, manualDownloadFor(jar).name};
     m_session.update(tr("download of jars"), [&](ClusterPlan &plan) {
         for (const QString &path : paths) {
             if (missing.contains(QFileInfo(path).fileName()))
@@ -100,7 +100,7 @@ void JarButton::addJarsToPlan(const QStringList &paths)
 void JarButton::addManualDownloads()
 {
     QStringList paths;
-    for (const JarSurvey &jar : m_session.packs().jars.around) {
+    for (const JarSurvey &jar : m_session.packs().jars.discovered) {
         if (m_manualDownloads.removeAll(jar.name()) > 0)
             paths.append(jar.path);
     }

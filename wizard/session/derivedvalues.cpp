@@ -37,8 +37,9 @@ QString deriveHdfsUrl(const ClusterPlan &plan)
 {
     const QString host = hostOf(plan.eventStore.hbaseMaster);
     const ProductProfile *profile = host.isEmpty() ? nullptr : profileById(plan.product);
-    return profile != nullptr && profile->traits.analyticsFileSystem ? u"hdfs://%1:9000"_s.arg(host)
-                                                                     : QString();
+    return profile != nullptr && profile->traits.hasAnalyticsFileSystem
+               ? u"hdfs://%1:9000"_s.arg(host)
+               : QString();
 }
 
 QString deriveCommitNode(const ClusterPlan &plan)

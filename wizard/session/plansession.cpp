@@ -365,7 +365,7 @@ void PlanSession::setPlan(const ClusterPlan &plan)
 /// Fills in the empty jar settings of a new plan with matching jars found on this computer.
 void PlanSession::fillInFoundJars()
 {
-    if (!isNew() || m_packs.jars.around.isEmpty())
+    if (!isNew() || m_packs.jars.discovered.isEmpty())
         return;
     const QStringList emptyKeys = emptyJarKeys(m_plan);
     const QList<Issue> found = issues() + missingValueIssues();

@@ -27,7 +27,7 @@ void useChosenLanguage()
     // A newer version may have saved a language that this version lacks; languageFor() falls back.
     useLanguage(
         languageFor(chosen.isEmpty() ? QLocale::system().uiLanguages() : QStringList(chosen)),
-        Values::Isolated);
+        BidiIsolation::On);
     QApplication::setLayoutDirection(QLocale().textDirection());
 }
 

@@ -99,7 +99,7 @@ QString localizedNumber(qsizetype value)
 
 QString abbreviatedList(const QStringList &names)
 {
-    return firstNames(names, 5);
+    return joinFirstNames(names, 5);
 }
 
 CheckResult checkDatabasesExist(const ProbeInput &input, const FoundDatabases &found)

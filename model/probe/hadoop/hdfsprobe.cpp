@@ -328,7 +328,7 @@ QList<ProbeTask> hdfsTasks(const ProbeInput &input)
     const EventStorePlan &store = input.plan.eventStore;
     const QRegularExpressionMatch match = pattern.match(store.hdfs.trimmed());
     if (store.kind != EventStoreKind::HBase || input.profile == nullptr ||
-        !input.profile->traits.analyticsFileSystem || !match.hasMatch())
+        !input.profile->traits.hasAnalyticsFileSystem || !match.hasMatch())
         return {};
     const HdfsTarget target{match.captured(1),
                             match.captured(2).isEmpty() ? kDefaultNameNodePort

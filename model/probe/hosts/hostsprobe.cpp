@@ -276,12 +276,12 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
 /// wso2carbon.pid.
 qint64 runningServerPid(const NodePlan &node, const QString &launcher)
 {
-    if (const qint64 pid = serverOf(node.home + u"/wso2carbon.pid"_s))
+    if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
         return pid;
     const QString runtimeFolder = launcher.section(u"/bin/"_s, 0, 0);
     return runtimeFolder == launcher || runtimeFolder.isEmpty()
                ? 0
-               : serverOf(u"%1/%2/wso2carbon.pid"_s.arg(node.home, runtimeFolder));
+               : readServerPid(u"%1/%2/wso2carbon.pid"_s.arg(node.home, runtimeFolder));
 }
 
 void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QString &launcher,

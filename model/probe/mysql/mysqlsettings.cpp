@@ -78,7 +78,7 @@ bool hasScriptTables(const MySqlServer &server, const PlannedDatabase &database)
 /// the write-optimised event store.
 bool usesMyIsam(const ProbeInput &input)
 {
-    return !profileOrEmpty(input).traits.writeOptimizedStore ||
+    return !profileOrEmpty(input).traits.hasWriteOptimizedStore ||
            input.plan.eventStore.kind == EventStoreKind::Database;
 }
 
@@ -94,7 +94,7 @@ constexpr int kMaxMyIsamKeyBytes = 1000;
 
 bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 {
-    return profileOrEmpty(input).traits.analyticsFileSystem &&
+    return profileOrEmpty(input).traits.hasAnalyticsFileSystem &&
            input.plan.eventStore.kind == EventStoreKind::Database &&
            database.name == input.plan.databases.eventStore.name;
 }
@@ -143,7 +143,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                         !server.isOn(u"innodb_large_prefix"_s)
                                     ? u"1071"_s
                                     : u"1709"_s);
-    if (!profileOrEmpty(input).traits.strictScript)
+    if (!profileOrEmpty(input).traits.hasStrictMySqlScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
                                .arg(database.name, characterSet),
@@ -266,7 +266,7 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
     if (usersDatabase.isEmpty() || profileOrEmpty(input).id.isEmpty())
         return {};
     if (!characterSet.startsWith("utf8"_L1))
-        return profileOrEmpty(input).traits.strictScript && server.supportsLongKeys()
+        return profileOrEmpty(input).traits.hasStrictMySqlScript && server.supportsLongKeys()
                    ? Text::tr("User names can contain only Latin letters. To change this before it "
                               "has tables: ALTER DATABASE %1 CHARACTER SET utf8")
                          .arg(quotedIdentifier(*input.plan.connection().type, usersDatabase))

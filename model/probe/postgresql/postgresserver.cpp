@@ -167,7 +167,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                 facts};
     constexpr int kFirstVersionWithOnConflict = 90500;
     const bool needsOnConflict =
-        input.profile == nullptr || input.profile->traits.writeOptimizedStore;
+        input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
     if (server.versionNumber < kFirstVersionWithOnConflict && needsOnConflict)
         return {
             ProbeStatus::Warned,
