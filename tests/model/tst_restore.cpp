@@ -82,7 +82,7 @@ private slots:
         write("two\n", false);
         const test::Tree two = tree();
         QVERIFY_ERROR(undoDeployment(shown, EditedFiles::Replace), u"in the meantime"_s);
-        QCOMPARE(test::differenceOf(tree(), two), QString());
+        QCOMPARE(test::firstDifference(tree(), two), QString());
     }
 
     void damaged_backup_leaves_all_folders_unchanged()

@@ -149,7 +149,7 @@ private slots:
             sample.driver.click(u"restoreButton"_s);
             QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kBackgroundWorkTimeoutMs);
             QVERIFY(sample.headline().startsWith(u"7 nodes restored"_s));
-            QCOMPARE(test::differenceOf(test::treeOf(sample.homes()), expected),
+            QCOMPARE(test::firstDifference(test::snapshotTree(sample.homes()), expected),
                      QString());
         }
         const auto *button = sample.driver.find<QPushButton>(u"restoreButton"_s);
