@@ -24,6 +24,7 @@ set(sources
     plan/planvalues.cpp
     plan/sampleplan.cpp
     plan/settings.cpp
+    plan/sparklinks.cpp
     plan/secrets.cpp
     document/ciphertext.cpp
     document/planedit.cpp

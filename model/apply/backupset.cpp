@@ -85,10 +85,11 @@ Result<BackupSet> readSet(const QString &home, const QString &name)
         set.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
     set.folders.sort();
     for (const bool goes : {false, true}) {
-        if (const Result<QByteArray> link = readRegularFile(folder.filePath(linkFile(goes)))) {
-            const QByteArrayList lines = link->split('\n');
-            set.link = {QFile::decodeName(lines[0]), QFile::decodeName(lines.value(1)), goes};
-        }
+        const Result<QByteArray> record = readRegularFile(folder.filePath(linkFile(goes)));
+        const QStringList lines =
+            QFile::decodeName(record.value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
+        for (qsizetype i = 0; i < lines.size(); i += 2)
+            set.links.append({lines[i], lines.value(i + 1), goes});
     }
     return set;
 }

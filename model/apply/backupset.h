@@ -25,10 +25,10 @@ struct SavedFile {
     bool operator==(const SavedFile &) const = default;
 };
 
-/// The symbolic link to the home that Spark needs. apply.sh records that it made the link. Backups
+/// A symbolic link to the home that Spark needs. apply.sh records that it made the link. Backups
 /// in which the window of version 1.0.0 restored an earlier state can record that it was removed.
 struct SavedLink {
-    QString path; ///< empty: none
+    QString path;
     QString target;
     bool goes = false;
 
@@ -52,9 +52,10 @@ struct BackupSet {
     /// All installation folders of the same deployment. Empty if a script made the backup.
     QStringList homes;
     QList<SavedFile> files;
-    /// The folders created for new files, relative to the installation folder, parents first.
+    /// The folders that were created, outer ones first. Those for new files are relative to the
+    /// home, those for links are absolute.
     QStringList folders;
-    SavedLink link;
+    QList<SavedLink> links;
 
     /// Returns the path of the backup's folder.
     QString folder() const;

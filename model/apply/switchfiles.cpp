@@ -107,7 +107,7 @@ Result<> removeStaged(const QList<BackupSet> &sets)
     return {};
 }
 
-/// Removes the folders that the deployment created for new files, if they are empty.
+/// The folders that were made for new files and links, as far as they are empty.
 void removeFolders(const BackupSet &set)
 {
     for (auto folder = set.folders.crbegin(); folder != set.folders.crend(); ++folder)
@@ -122,18 +122,21 @@ bool leadsInto(const QString &link, const QString &home)
            inside.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
 }
 
-/// One that leads elsewhere by now is somebody else's; one in a folder of root stays, and does no
-/// harm.
-Result<> turnLink(const BackupSet &set, FileVersion version)
+/// Creates or removes the links that the backup records. A link that leads elsewhere by now is not
+/// removed, and neither is one in a folder that only root can change.
+Result<> turnLinks(const BackupSet &set, FileVersion version)
 {
-    const SavedLink &link = set.link;
-    const bool isWanted = link.goes == (version == FileVersion::Saved);
-    if (link.path.isEmpty() || isWanted == leadsInto(link.path, set.home))
-        return {};
-    if (isWanted && !QFile::link(link.target, link.path))
-        return fail(Text::tr("cannot create a symbolic link to %1").arg(link.target), link.path);
-    if (!isWanted)
-        QFile::remove(link.path);
+    for (const SavedLink &link : set.links) {
+        const bool isWanted = link.goes == (version == FileVersion::Saved);
+        if (isWanted == leadsInto(link.path, set.home))
+            continue;
+        if (!isWanted)
+            QFile::remove(link.path);
+        else if (!QDir().mkpath(QFileInfo(link.path).path()) ||
+                 !QFile::link(link.target, link.path))
+            return fail(Text::tr("cannot create a symbolic link to %1").arg(link.target),
+                        link.path);
+    }
     return {};
 }
 
@@ -164,10 +167,10 @@ Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
             return placed;
     }
     for (const BackupSet &set : sets) {
+        if (const Result<> linked = turnLinks(set, version); !linked)
+            return linked;
         if (version == FileVersion::Saved)
             removeFolders(set);
-        if (const Result<> linked = turnLink(set, version); !linked)
-            return linked;
     }
     return syncFileSystems(folders);
 }

@@ -150,7 +150,7 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
         files += {
             {folder + u"das-setup/apply.sh"_s,
              applyScript(m_profile, m_plan, node, changes, m_sums), kScriptMode},
-            {u"das-setup/rollback.sh"_s, rollbackScript(m_profile, m_plan, node), kScriptMode},
+            {u"das-setup/rollback.sh"_s, rollbackScript(m_profile, node), kScriptMode},
             {u"das-setup/snapshot.sh"_s, m_snapshotScript, kScriptMode},
         };
     if (changes.unchanged)

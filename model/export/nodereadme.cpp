@@ -202,17 +202,19 @@ QString portsTable(const ProductProfile &profile, const ClusterPlan &plan, const
     return table;
 }
 
-QString sparkLink(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                  bool isWholePack)
+QString sparkLinks(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
+                   bool isWholePack)
 {
-    if (plan.spark.symbolicLink.isEmpty() || !node.roles.testFlag(Role::Analyzer))
+    const QStringList commands = linkCommands(profile, plan, node);
+    if (commands.isEmpty())
         return {};
-    const QString how = isWholePack
-                            ? u"Create it before the start:"_s
-                            : u"If `apply.sh` has no permission to create it, run as root:"_s;
-    return u"\n## Symbolic link\n\n"
-           "Spark needs the same path to the installation folder on every analyzer. %1\n\n"
-           "```sh\n%2\n```\n"_s.arg(how, linkCommand(profile, plan, node));
+    const QString how =
+        isWholePack ? u"Before the start, run as root:"_s
+                    : u"If `apply.sh` has no permission to create the links, run as root:"_s;
+    return u"\n## Symbolic links\n\n"
+           "Spark uses the same paths on every analyzer. On this host they must lead to this "
+           "node's installation folder. %1\n\n"
+           "```sh\n%2\n```\n"_s.arg(how, commands.join(u'\n'));
 }
 
 QString undoSection(const ClusterPlan &plan, const NodePlan &node, bool isWholePack)
@@ -245,7 +247,7 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
                                                                 : jarHints(profile, plan)) +
            hostsStep(hosts) + vaultStep(profile, plan, node) +
            startStep(profile, plan, node, changes, bundle) + rebootStep(plan, node, bundle) +
-           portsTable(profile, plan, node) + sparkLink(profile, plan, node, isWholePack) +
+           portsTable(profile, plan, node) + sparkLinks(profile, plan, node, isWholePack) +
            undoSection(plan, node, isWholePack);
 }
 

@@ -3,11 +3,13 @@
 #include "change/peerfiles.h"
 #include "export/connections.h"
 #include "export/nodefiles.h"
+#include "plan/sparklinks.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
 #include "support/shellquote.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -30,7 +32,8 @@ QString resourceText(const QString &name)
 
 QString commonText()
 {
-    return resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"common.sh"_s);
+    return resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"common.sh"_s) + u'\n' +
+           resourceText(u"links.sh"_s);
 }
 
 QString assignment(QLatin1StringView variable, const QString &value)
@@ -61,6 +64,20 @@ QString callTable(QLatin1StringView name, QLatin1StringView arguments, const QSt
     for (const QString &line : lines)
         table += u"    \"$1\" "_s + line + u'\n';
     return table + u"}\n"_s;
+}
+
+/// Returns the shell function that lists the symbolic links of the node, as links.sh describes
+/// them.
+QString linkTable(const ClusterPlan &plan, const NodePlan &node)
+{
+    QStringList lines;
+    // Only analyzers use the link (facts: spark, settings).
+    if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
+        lines.append(shellQuoted(QDir::cleanPath(plan.spark.symbolicLink)) +
+                     u" server || return 1"_s);
+    for (const QString &home : linkedHomes(plan, node))
+        lines.append(shellQuoted(home) + u" home || return 1"_s);
+    return callTable("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
 QStringList argumentsOf(const QList<Connection> &connections, bool areCertain)
@@ -188,25 +205,19 @@ QByteArray fillScript(const ProductProfile &profile, const NodePlan &node,
 QByteArray applyScript(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
                        const NodeChanges &changes, FileSums &sums)
 {
-    const bool runsSpark = node.roles.testFlag(Role::Analyzer); // (facts: spark, settings)
-    const QString link = runsSpark ? plan.spark.symbolicLink : QString();
     const QString text = scriptHead(node) + packHead(profile) +
-                         assignment("symbolic_link"_L1, link) +
                          assignment("from_snapshot"_L1, changes.unchanged ? u"1"_s : u"0"_s) +
-                         fileTable(changes.files, sums) +
+                         fileTable(changes.files, sums) + linkTable(plan, node) +
                          callTable("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                                    sumsWithoutPasswords(changes.files)) +
                          u'\n' + commonText() + u'\n' + resourceText(u"apply.sh"_s);
     return text.toUtf8();
 }
 
-QByteArray rollbackScript(const ProductProfile &profile, const ClusterPlan &plan,
-                          const NodePlan &node)
+QByteArray rollbackScript(const ProductProfile &profile, const NodePlan &node)
 {
-    // Also where this node has no link: the script may be run on one that left the plan.
-    const QString text = scriptHead(node) + packHead(profile) +
-                         assignment("symbolic_link"_L1, plan.spark.symbolicLink) + u'\n' +
-                         commonText() + u'\n' + resourceText(u"rollback.sh"_s);
+    const QString text = scriptHead(node) + packHead(profile) + u'\n' + commonText() + u'\n' +
+                         resourceText(u"rollback.sh"_s);
     return text.toUtf8();
 }
 
@@ -260,10 +271,11 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
         assignment("heap"_L1,
                    QString::number(megabytesOf(node.heapSize.isEmpty() ? profile.traits.heapSize
                                                                        : node.heapSize))) +
-        callTable("each_port"_L1, "PORT WHAT"_L1, own) +
+        linkTable(plan, node) + callTable("each_port"_L1, "PORT WHAT"_L1, own) +
         callTable("each_service"_L1, "HOST PORT WHAT"_L1, argumentsOf(connections, true)) +
         callTable("each_peer"_L1, "HOST PORT WHAT"_L1, argumentsOf(connections, false)) + u'\n' +
-        resourceText(u"server.sh"_s) + u'\n' + resourceText(u"check.sh"_s);
+        resourceText(u"server.sh"_s) + u'\n' + resourceText(u"links.sh"_s) + u'\n' +
+        resourceText(u"check.sh"_s);
     return text.toUtf8();
 }
 

@@ -24,8 +24,7 @@ QByteArray fillScript(const ProductProfile &profile, const NodePlan &node,
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome = {});
 
 /// das-setup/rollback.sh: puts back what the newest apply.sh replaced.
-QByteArray rollbackScript(const ProductProfile &profile, const ClusterPlan &plan,
-                          const NodePlan &node);
+QByteArray rollbackScript(const ProductProfile &profile, const NodePlan &node);
 
 /// das-setup/start.sh: starts the server as its roles ask.
 QByteArray startScript(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,

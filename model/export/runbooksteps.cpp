@@ -5,9 +5,13 @@
 #include "export/nodefiles.h"
 #include "export/vaultsteps.h"
 #include "plan/databaseservers.h"
+#include "plan/sparklinks.h"
 #include "profile/startline.h"
 #include "support/shellquote.h"
 #include "support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -106,15 +110,16 @@ RunbookStep nameMailServer(const ProductProfile &profile)
             profile.id.startsWith("wso2am-"_L1) ? text : QString()};
 }
 
-/// Only analyzers read spark-defaults.conf (facts: spark, settings).
-RunbookStep checkLink(const ProductProfile &profile, const ClusterPlan &plan)
+RunbookStep createLinks(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QList<NodePlan> analyzers =
-        plan.spark.symbolicLink.isEmpty() ? QList<NodePlan>() : plan.nodesWith(Role::Analyzer);
-    return {
-        RunbookTopic::Link, Text::tr("Create the symbolic link"),
-        Text::tr("Only needed if apply.sh has no permission to create it. Run as root."),
-        onEach(analyzers, [&](const NodePlan &node) { return linkCommand(profile, plan, node); })};
+    QList<NodeCommand> commands;
+    for (const NodePlan &node : plan.nodes) {
+        if (const QStringList lines = linkCommands(profile, plan, node); !lines.isEmpty())
+            commands.append({node.id, lines.join(u'\n')});
+    }
+    return {RunbookTopic::Link, Text::tr("Create the symbolic links"),
+            Text::tr("Only needed if apply.sh has no permission to create them. Run as root."),
+            commands};
 }
 
 RunbookStep encryptPasswords(const ProductProfile &profile, const ClusterPlan &plan)
@@ -197,7 +202,7 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
                               Text::tr("Add them to /etc/hosts on every node, or to DNS."),
                               {},
                               QString::fromUtf8(hostsLines(plan))},
-                             checkLink(profile, plan),
+                             createLinks(profile, plan),
                              encryptPasswords(profile, plan)};
     const auto startCommand = [&](const NodePlan &node) {
         const auto of = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
@@ -227,11 +232,21 @@ QList<NodeCommand> restoreCommands(const ProductProfile &profile, const ClusterP
     });
 }
 
-QString linkCommand(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
+                         const NodePlan &node)
 {
-    const QString folder = profile.analyticsFolder();
-    return u"ln -s %1 %2"_s.arg(shellHome(node) + (folder.isEmpty() ? QString() : u'/' + folder),
-                                shellQuoted(plan.spark.symbolicLink));
+    // Without -T, ln would create the link inside a folder that exists at that path.
+    QStringList commands;
+    if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty()) {
+        const QString folder = profile.analyticsFolder();
+        commands.append(
+            u"ln -sT %1 %2"_s.arg(shellHome(node) + (folder.isEmpty() ? QString() : u'/' + folder),
+                                  shellQuoted(QDir::cleanPath(plan.spark.symbolicLink))));
+    }
+    for (const QString &home : linkedHomes(plan, node))
+        commands.append(u"mkdir -p %1 && ln -sT %2 %3"_s.arg(shellQuoted(QFileInfo(home).path()),
+                                                             shellHome(node), shellQuoted(home)));
+    return commands;
 }
 
 } // namespace das

@@ -52,7 +52,9 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
 /// The commands that stop each server and take its bundle back.
 QList<NodeCommand> restoreCommands(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The command that makes the one path below which Spark finds the home of every analyzer.
-QString linkCommand(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
+/// Returns the shell commands that create the symbolic links that Spark needs on `node`: the link
+/// of the plan, and the installation folders of the other analyzers. Other nodes need none.
+QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
+                         const NodePlan &node);
 
 } // namespace das

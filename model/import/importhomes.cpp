@@ -113,6 +113,8 @@ void addValidationIssues(ImportState &state, const PackSurveys &surveys)
         issue.place = state.places.value(issue.where, state.places.value(node + u"/home"_s));
         // Different folder paths cause only a warning here. The imported folders may be local
         // copies, while the real installation folders have the same path on every host.
+        if (issue.id == "spark.home.different"_L1 && needsPack(state.plan))
+            continue;
         if (issue.id == "spark.symbolic-link.missing"_L1 && needsPack(state.plan)) {
             issue.severity = Severity::Warning;
             issue.fix = {

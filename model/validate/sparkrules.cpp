@@ -1,3 +1,4 @@
+#include "plan/sparklinks.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"
@@ -70,6 +71,28 @@ void checkMissingSparkLink(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
 }
 
+/// Reports the first analyzer that needs the folder of another analyzer as a link. Without the link
+/// of the plan, checkMissingSparkLink() reports the different folders.
+void checkDifferentAnalyzerHomes(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.spark.symbolicLink.isEmpty())
+        return;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const NodePlan &node = input.plan.nodes[i];
+        const QStringList homes = linkedHomes(input.plan, node);
+        if (node.home.isEmpty() || homes.isEmpty())
+            continue;
+        issues.add(
+            nodeKey(i, "home"_L1),
+            Text::tr("%1 needs %2 as a link to its installation folder")
+                .arg(node.id, homes.first()),
+            Text::tr("Spark uses the leading analyzer's folder on all analyzers. A deployment over "
+                     "SSH and apply.sh create such links."),
+            manualFix(Text::tr("To avoid them, give all analyzers the same installation folder")));
+        return;
+    }
+}
+
 void checkSparkLinkDiffersFromHome(const RuleInput &input, Issues &issues)
 {
     const QString link = QDir::cleanPath(input.plan.spark.symbolicLink);
@@ -112,6 +135,8 @@ constexpr Rule kSparkRules[] = {
      "spark, symbolic link"},
     {"spark.symbolic-link.shared", Severity::Warning, checkSparkLinkOnSharedHost,
      "spark, symbolic link"},
+    {"spark.home.different", Severity::Hint, checkDifferentAnalyzerHomes,
+     "spark, different folders"},
 };
 
 } // namespace

@@ -9,7 +9,6 @@ bundle=
 refused=0
 is_edited=0
 changes=0
-makes_link=0
 
 object() {
     complain "$*"
@@ -144,19 +143,34 @@ check_home() { # MODE BEFORE AFTER PATH
     fi
 }
 
-check_link() {
-    if [ -z "$symbolic_link" ] || is_our_link "$symbolic_link"; then
-        return
-    elif [ -e "$symbolic_link" ] || [ -h "$symbolic_link" ]; then
-        object "$symbolic_link is there, but is no symbolic link to $link_target: remove it first"
-    elif [ ! -d "$(dirname -- "$symbolic_link")" ]; then
-        object "$symbolic_link: the folder it belongs in is missing: make it first"
-    elif [ -w "$(dirname -- "$symbolic_link")" ]; then
-        changes=1
-        makes_link=1
-    elif [ "$by_root" = 0 ]; then
-        object "$(id -un) may not make $symbolic_link: run as root first: ln -s '$link_target' '$symbolic_link'"
-    fi
+check_link() { # LINK KIND
+    inspect_link "$@"
+    case $link_state in
+    blocked) object "$link_advice" ;;
+    missing) changes=1 ;;
+    esac
+}
+
+# Root creates its links after the files are written, so it checks beforehand that it can.
+check_link_of_root() { # LINK KIND
+    as_owner test -w "$(existing_parent "$1")" || check_link "$@"
+}
+
+# Records a missing link in the new backup, with the folders that it needs.
+prepare_link() { # LINK KIND
+    inspect_link "$@"
+    [ "$link_state" = missing ] || return 0
+    printf '%s\n' "$1" "$link_target" >>"$new/link" || return 1
+    folder=$(dirname -- "$1")
+    until [ "$folder" = "$link_parent" ]; do
+        printf '%s\n' "$folder" >>"$new/folders" || return 1
+        folder=$(dirname -- "$folder")
+    done
+}
+
+make_missing_link() { # LINK KIND
+    inspect_link "$@"
+    [ "$link_state" != missing ] || make_link "$1" "$link_target"
 }
 
 # The owner of the home may not be able to read the bundle: root hands it over in a file that has no
@@ -185,10 +199,7 @@ prepare() {
         bundle=$new/bundle
         each_file take <&3 || return 1
     fi
-    if [ "$makes_link" = 1 ]; then
-        printf '%s\n' "$symbolic_link" "$link_target" >"$new/link" || return 1
-    fi
-    each_target prepare_file && rm -rf -- "$new/bundle" && to_disk
+    each_link prepare_link && each_target prepare_file && rm -rf -- "$new/bundle" && to_disk
 }
 
 prepare_file() { # MODE BEFORE AFTER PATH SOURCE
@@ -246,6 +257,7 @@ find_home "${1:-${DAS_HOME:-}}"
 if [ "$by_root" = 0 ]; then
     bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
     each_file check_bundle
+    [ -z "$become" ] || each_link check_link_of_root
     if [ "$refused" = 1 ]; then
         refuse "nothing was changed in $home"
     fi
@@ -253,10 +265,7 @@ fi
 if [ -n "$become" ]; then
     [ -n "$check" ] || hand_over_bundle || exit 3
     go_on_as_owner ${check:+"$check"} "$home" || exit
-    if [ -n "$symbolic_link" ] && ! is_our_link "$symbolic_link"; then
-        [ -z "$check" ] || exit 1
-        make_link "$symbolic_link" || exit 3
-    fi
+    [ -n "$check" ] || each_link make_missing_link || exit 3
     exit 0
 fi
 if [ -z "$check" ]; then
@@ -269,7 +278,7 @@ if [ -z "$check" ] && [ -e "$step/open" ]; then
     find_writes
 fi
 each_target check_home
-check_link
+each_link check_link
 if [ "$is_edited" = 1 ]; then
     complain "for a bundle that keeps these edits, send a snapshot to whoever made this one: sh $(dirname -- "$0")/snapshot.sh $home >$node.snapshot"
 fi

@@ -1,15 +1,20 @@
 # Says whether this node is ready for the start of its server; changes nothing.
-# Usage: sh check.sh [--names-come] [--home-comes] [DAS_HOME]    as the user that will run the server
+# Usage: sh check.sh [--names-come] [--home-comes] [--links-come] [--by-root] [DAS_HOME]    as the user that will run the server
 # With --names-come the lines of the file hosts beside it count as if they were in /etc/hosts already; with --home-comes
-# the installation folder may be missing.
+# the installation folder may be missing. With --links-come a symbolic link may be missing if apply.sh can create it; --by-root
+# says that root will run apply.sh.
 # Exit codes: 0 ready, 1 something has to be done first.
 
 names_come=0
 home_comes=0
+links_come=0
+by_root=0
 while :; do
     case ${1:-} in
     --names-come) names_come=1 ;;
     --home-comes) home_comes=1 ;;
+    --links-come) links_come=1 ;;
+    --by-root) by_root=1 ;;
     *) break ;;
     esac
     shift
@@ -50,6 +55,16 @@ check_home() {
     else
         passed "$home has $free MB left"
     fi
+}
+
+check_link() { # LINK KIND
+    [ -n "$home" ] || return 0
+    inspect_link "$@"
+    case $link_state-$links_come in
+    ready-*) passed "$1 exists, as Spark needs it" ;;
+    missing-1) passed "the symbolic link $1 will be created" ;;
+    *) failed "$link_advice" ;;
+    esac
 }
 
 # Java takes the home directory from the list of users, not from HOME (facts: subversion, home directory).
@@ -195,6 +210,7 @@ start_peer() { check_peer "$@" & }
 report=$(
     check_java
     check_home
+    each_link check_link
     check_subversion
     check_memory
     check_limits

@@ -6,9 +6,9 @@
 #     list          a line "BEFORE AFTER PATH" for each file: SHA-256, or - for no such file
 #     files/PATH    the file as it was
 #     written/PATH  the file as it was written
-#     folders       what was made for new files
-#     link          the symbolic link that was made, and below it where it leads
-#     unlink        the same of one that was removed
+#     folders       the folders that were created: relative ones for new files, absolute ones for links
+#     link          two lines for each symbolic link that was created: its path and its target
+#     unlink        the same for the links that were removed
 #     open          there while files are moved (and says "back" where they go back): a run that
 #                   finds it puts that write back first
 # A write that was put back is called TIME-N.restored.
@@ -64,11 +64,6 @@ find_home() {
     *) refuse "$home contains \"$found_version\", but this bundle is for \"$version_line\"" ;;
     esac
     backups=$home/das-setup-backup
-    if [ -n "$analytics_folder" ]; then
-        link_target=$home/$analytics_folder
-    else
-        link_target=$home
-    fi
 }
 
 # go_on_as_owner ARGUMENTS: runs this script again, as the owner of the home, who may not be able to
@@ -79,18 +74,35 @@ go_on_as_owner() {
     as_owner sh -c 'by_root=1; eval "$(cat <&5)"' "$0" "$@" 5<"$0"
 }
 
-# Succeeds where the symbolic link $1 leads to this home.
+# Succeeds if $1 is a symbolic link to this installation folder or to a folder in it.
 is_our_link() {
-    [ -h "$1" ] && [ "$(CDPATH='' cd -- "$1" 2>/dev/null && pwd -P)" = "$link_target" ]
+    [ -h "$1" ] || return 1
+    case $(CDPATH='' cd -- "$1" 2>/dev/null && pwd -P)/ in
+    "$home"/*) ;;
+    *) return 1 ;;
+    esac
 }
 
-# "ln -s" alone would make it inside a folder that is in its place.
-make_link() { # LINK
+# Creates a symbolic link and the folders above it. "ln -s" alone would create it inside a folder that is in its place.
+make_link() { # LINK TARGET
     if [ -e "$1" ] || [ -h "$1" ]; then
-        complain "$1 exists, but is not a symbolic link to $link_target: remove it first"
+        complain "$1 exists, but is not a symbolic link to $2: remove it first"
         return 1
     fi
-    ln -s -- "$link_target" "$1"
+    (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
+}
+
+# Creates or removes the links that the file $step/RECORD lists. If root runs the script, it changes those that the owner may not.
+turn_links() { # RECORD
+    [ -f "$step/$1" ] || return 0
+    while IFS= read -r link; do
+        IFS= read -r link_target || link_target=$home${analytics_folder:+/$analytics_folder} # earlier versions recorded no target
+        [ "$by_root" = 0 ] || [ -w "$(existing_parent "$link")" ] || continue
+        case $1-$side in
+        link-written | unlink-files) is_our_link "$link" || make_link "$link" "$link_target" || return 1 ;;
+        *) ! is_our_link "$link" || rm -f -- "$link" 2>/dev/null || complain "$link was not removed: permission denied for $(id -un)" ;;
+        esac
+    done <"$step/$1"
 }
 
 # Holds the home against other runs, also those of das-setup, until this one ends. Whoever works here
@@ -176,17 +188,10 @@ turn() {
     side=$1
     trap '' HUP INT TERM # it is a matter of moments
     each_listed unstage && each_listed stage && to_disk && each_listed place || return 1
-    for name in link unlink; do
-        [ -f "$step/$name" ] || continue
-        IFS= read -r link <"$step/$name"
-        case $name-$side in
-        link-written | unlink-files) is_our_link "$link" || make_link "$link" || return 1 ;;
-        *) ! is_our_link "$link" || rm -f -- "$link" 2>/dev/null || [ "$by_root" = 1 ] || complain "$link was not removed: permission denied for $(id -un)" ;;
-        esac
-    done
+    turn_links link && turn_links unlink || return 1
     if [ "$side" = files ] && [ -f "$step/folders" ]; then
         sort -r "$step/folders" | while IFS= read -r folder; do
-            rmdir -- "$home/$folder" 2>/dev/null
+            (cd -- "$home" && rmdir -- "$folder") 2>/dev/null
         done
     fi
     to_disk

@@ -34,18 +34,30 @@ keep_present() { # BEFORE AFTER PATH
     printf '%s %s %s\n' "$1" "$now" "$3" >>"$step/list.tmp"
 }
 
-# Whether a write stands in the home.
-is_written() {
-    as_owner ls -- "$backups" 2>/dev/null | grep -q 'Z-[0-9]*$'
+# Prints the links and folders that the newest backup records.
+recorded_paths() {
+    newest=$(as_owner ls -- "$backups" 2>/dev/null | grep 'Z-[0-9]*$' | tail -n 1)
+    [ -z "$newest" ] || as_owner cat -- "$backups/$newest/link" "$backups/$newest/folders" 2>/dev/null
 }
+
+# Removes PATH as root if it is a link into this installation folder, and then the empty folders above it that were recorded.
+# The owner can forge the record and replace folders of the path, so root enters the folder first and uses only relative names.
+remove_recorded_link() ( # PATH
+    folder=$(dirname -- "$1")
+    CDPATH='' cd -P -- "$folder" 2>/dev/null && is_our_link "./${1##*/}" && rm -f -- "./${1##*/}" || exit 0
+    while printf '%s\n' "$recorded" | grep -q -x -F -e "$folder" && cd -P .. && rmdir -- "./${folder##*/}" 2>/dev/null; do
+        folder=$(dirname -- "$folder")
+    done
+)
 
 find_hash_tool
 find_home "${1:-${DAS_HOME:-}}"
 if [ -n "$become" ]; then
+    recorded=$(recorded_paths)
     go_on_as_owner ${check:+"$check"} ${force:+"$force"} "$home" || exit
-    if [ -n "$symbolic_link" ] && is_our_link "$symbolic_link" && ! is_written; then
-        [ -n "$check" ] || rm -f -- "$symbolic_link"
-    fi
+    [ -n "$check" ] || printf '%s\n' "$recorded" | grep '^/' | while IFS= read -r path; do
+        remove_recorded_link "$path"
+    done
     exit 0
 fi
 if [ -z "$check" ]; then

@@ -1,5 +1,6 @@
 #include "apply/restorehomes.h"
 #include "export/nodescripts.h"
+#include "plan/sparklinks.h"
 #include "support/resultmacros.h"
 #include "support/scripthome.h"
 
@@ -73,6 +74,17 @@ class TestApplyScript : public QObject {
     ScriptRun rollback(const QStringList &options = {}) const
     {
         return run(u"rollback.sh"_s, options);
+    }
+
+    /// Adds an analyzer on another host to the plan, and creates the bundle again.
+    void addAnalyzer(const QString &home)
+    {
+        NodePlan &other = m->plan.nodes.emplaceBack();
+        other.id = u"analyzer%1"_s.arg(m->plan.nodes.size());
+        other.roles = Role::Analyzer;
+        other.ip = u"192.0.2.%1"_s.arg(m->plan.nodes.size());
+        other.home = home;
+        m->unpack();
     }
 
     static void shells()
@@ -367,10 +379,105 @@ private slots:
                     u"/bin/dash"_s},
                    u"apply.sh"_s);
         QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(u"run as root first: ln -s "_s) &&
-                     refused.output.contains(link),
+        QVERIFY2(refused.output.contains(u"run as root first: "_s) && refused.output.contains(link),
                  qPrintable(refused.output));
         QCOMPARE(snapshot(m->home), before);
+    }
+
+    void folders_of_other_analyzers_are_linked_and_removed_data()
+    {
+        QTest::addColumn<QStringList>("shell");
+        QTest::addColumn<unsigned>("creator");
+        QTest::newRow("dash, by root") << QStringList{u"/bin/dash"_s} << 0U;
+        QTest::newRow("dash, by the owner") << QStringList{u"/bin/dash"_s} << ScriptHome::kOwner;
+        QTest::newRow("busybox sh, by root") << QStringList{u"busybox"_s, u"sh"_s} << 0U;
+    }
+    void folders_of_other_analyzers_are_linked_and_removed()
+    {
+        QFETCH(const unsigned, creator);
+        const QString place = m->folder.filePath(u"place"_s);
+        QVERIFY(QDir().mkpath(place + u"/empty"_s));
+        for (const QString &folder : {place, QString(place + u"/empty"_s)})
+            QCOMPARE(::chown(qPrintable(folder), creator, 0), 0);
+        const QStringList before = snapshot(place);
+        QCOMPARE(apply().exitCode, 0);
+
+        // The files are up to date, so this deployment creates only the links.
+        const QStringList links{place + u"/analyzer's 2/a/das"_s, place + u"/analyzer's 2/b/das"_s,
+                                place + u"/empty/das"_s};
+        for (const QString &link : links)
+            addAnalyzer(link + u'/');
+        QCOMPARE(run(u"apply.sh"_s, {u"--check"_s}).exitCode, 1);
+        QCOMPARE(snapshot(place), before);
+        const ScriptRun applied = apply();
+        QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
+        for (const QString &link : links) {
+            QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
+            QCOMPARE(ownerOf(link), creator);
+            QCOMPARE(modeOf(QFileInfo(link).path()), 0755U);
+        }
+        QCOMPARE(run(u"apply.sh"_s, {u"--check"_s}).exitCode, 0);
+
+        m->plan.nodes.clear(); // The backup lists the links, whatever the plan contains by now.
+        m->unpack();
+        const ScriptRun restored = rollback();
+        QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
+        QCOMPARE(snapshot(place), before);
+        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
+    }
+
+    void restore_removes_all_links_and_their_folders_data() { shells(); }
+    void restore_removes_all_links_and_their_folders()
+    {
+        const QString place = m->folder.filePath(u"place"_s);
+        QVERIFY(QDir().mkpath(place));
+        QCOMPARE(::chown(qPrintable(place), ScriptHome::kOwner, 0), 0);
+        m->plan.spark.symbolicLink = place + u"/link"_s;
+        addAnalyzer(place + u"/analyzer2/das"_s);
+        QCOMPARE(apply().exitCode, 0);
+        QVERIFY(QFileInfo(place + u"/analyzer2/das"_s).isSymLink());
+        QVERIFY_OK(restoreHomes({m->home}, EditedFiles::Refuse));
+        QCOMPARE(snapshot(place), QStringList());
+    }
+
+    void existing_link_or_installation_is_used_and_kept_data() { shells(); }
+    void existing_link_or_installation_is_used_and_kept()
+    {
+        const QString place = m->folder.filePath(u"place"_s);
+        ScriptHome::put(place + u"/installed/bin/version.txt"_s, "another node\n");
+        QVERIFY(QFile::link(m->home, place + u"/linked"_s));
+        m->plan.spark.symbolicLink = place + u"/linked"_s;
+        addAnalyzer(place + u"/installed"_s);
+        const QStringList before = snapshot(place);
+        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(snapshot(place), before);
+        QCOMPARE(rollback().exitCode, 0);
+        QCOMPARE(snapshot(place), before);
+    }
+
+    void other_folder_at_the_path_of_a_link_is_refused_data() { shells(); }
+    void other_folder_at_the_path_of_a_link_is_refused()
+    {
+        const QString folder = m->folder.filePath(u"analyzer2"_s);
+        ScriptHome::put(folder + u"/notes"_s, "not an installation\n");
+        addAnalyzer(folder);
+        const QStringList before = snapshot(m->home) + snapshot(folder);
+        const ScriptRun refused = apply();
+        QCOMPARE(refused.exitCode, 2);
+        QVERIFY2(refused.output.contains(folder + u" exists, but Spark needs a symbolic link"_s),
+                 qPrintable(refused.output));
+        QCOMPARE(snapshot(m->home) + snapshot(folder), before);
+    }
+
+    /// The deployment may still have to unpack the other node there.
+    void folder_of_a_node_on_the_same_host_is_not_linked()
+    {
+        addAnalyzer(u"/srv/second"_s);
+        addAnalyzer(u"/srv/third"_s);
+        m->node.ip = m->plan.nodes.first().ip;
+        QCOMPARE(linkedHomes(m->plan, m->node), QStringList{u"/srv/third"_s});
+        m->plan.spark.master = u"spark://spark.example.com:7077"_s;
+        QCOMPARE(linkedHomes(m->plan, m->node), QStringList());
     }
 
     void link_is_only_for_nodes_that_run_spark()

@@ -162,6 +162,28 @@ private slots:
             u"ok       database.invalid:%1 answers (MySQL)\n"_s.arg(m_service.serverPort())));
     }
 
+    void missing_link_fails_unless_the_deployment_creates_it_data() { shells(); }
+    void missing_link_fails_unless_the_deployment_creates_it()
+    {
+        const QString link = m->folder.filePath(u"analyzer2/das"_s);
+        m->plan.nodes[1].roles = Role::Analyzer;
+        m->plan.nodes[1].ip = u"localhost"_s; // It differs from the address of this node.
+        m->plan.nodes[1].home = link;
+        const ScriptRun missing = check();
+        QCOMPARE(missing.exitCode, 1);
+        QVERIFY2(missing.output.contains(u"failed   Spark needs the symbolic link "_s + link),
+                 qPrintable(missing.output));
+        const ScriptRun planned = check("1.8.0_292", {u"--links-come"_s});
+        QVERIFY2(planned.exitCode == 0, qPrintable(planned.output));
+
+        QVERIFY(QDir().mkpath(link));
+        const ScriptRun blocked = check("1.8.0_292", {u"--links-come"_s, u"--by-root"_s});
+        QVERIFY2(blocked.output.contains(u"failed   %1 exists, but"_s.arg(link)),
+                 qPrintable(blocked.output));
+        QVERIFY(QDir().rmdir(link) && QFile::link(m->home, link));
+        QCOMPARE(check().exitCode, 0);
+    }
+
     void running_server_may_use_its_own_ports_data() { shells(); }
     void running_server_may_use_its_own_ports()
     {

@@ -144,7 +144,9 @@ def read_script(path):
     with open(path, encoding="utf-8") as file:
         head = file.read().split("\n# Exit codes:")[0]
     show = '\nshow() { for word; do printf "%s\\0" "$word"; done; }\n'
-    show += 'show "$node" "$version_line" "$analytics_folder" "${symbolic_link:-}"\n'
+    show += 'show "$node" "$version_line" "$analytics_folder"\n'
+    if "each_link()" in head:
+        show += "each_link show\n"
     if "each_file()" in head:
         show += "each_file show\n"
     result = subprocess.run(["sh", "-c", head + show], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,

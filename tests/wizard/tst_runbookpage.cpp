@@ -169,11 +169,11 @@ void TestRunbookPage::unneeded_step_is_omitted()
 {
     ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed);
     const QList<RunbookStep> steps = stepsOf(plan);
-    const RunbookStep *links = stepCalled(steps, u"Create the symbolic link"_s);
+    const RunbookStep *links = stepCalled(steps, u"Create the symbolic links"_s);
     QVERIFY(links != nullptr);
     QCOMPARE(links->commands.size(), 2); // the analyzers
     plan.spark.symbolicLink.clear();
-    QVERIFY(!titles(stepsOf(plan)).contains(u"Create the symbolic link"_s));
+    QVERIFY(!titles(stepsOf(plan)).contains(u"Create the symbolic links"_s));
 
     QVERIFY(!titles(steps).contains(u"Encrypt the passwords"_s));
     plan.cluster.secureVault = true;

@@ -106,6 +106,7 @@ def check(module, bundle, java_home, is_missing):
     """What the host is, and what it says of itself; refuses one that is not ready."""
     options = ['--names-come'] if module.params['hosts_file'] and os.geteuid() == 0 else []
     options += ['--home-comes'] if is_missing else []
+    options += ['--links-come'] + (['--by-root'] if os.geteuid() == 0 else [])
     lines = check_clock(module.params['time']) + run_script(module, bundle, java_home, options)
     wrong = [line.split(None, 1)[1] for line in lines if line.startswith('failed ')]
     if wrong:

@@ -73,6 +73,8 @@ def survey(module):
             if any(one['restarts'] for one in found['files']):  # what is stopped has to start again
                 check_java(module, java_home_of(module))
             found['prepared'] = name_hosts(module, module.params['hosts_lines']) is None and is_service_made(module, bundle)
+            if not found['files'] and not module.params['is_back'] and bundle.waits('apply.sh'):  # only symbolic links are missing
+                found['prepared'] = False
         except Refused as refused:  # the program says it of all nodes
             found['objection'] = str(refused)
     elif not module.params['is_back']:

@@ -1,0 +1,40 @@
+# Spark needs symbolic links on an analyzer (facts: spark, symbolic link; spark, different folders). each_link lists them. A link of
+# the kind "server" leads to this node's server folder. A link of the kind "home" has the path of another analyzer's installation
+# folder and leads to this node's installation folder.
+
+# Prints the nearest existing path above the path $1.
+existing_parent() {
+    parent=$(dirname -- "$1")
+    until [ -e "$parent" ] || [ -h "$parent" ]; do
+        parent=$(dirname -- "$parent")
+    done
+    printf '%s\n' "$parent"
+}
+
+# Sets `link_target` to where the link must lead, and `link_state` to ready, missing or blocked. For a link that is not ready,
+# `link_advice` says what to do. Another installation can take the place of a "home" link, because it has a truststore too.
+# shellcheck disable=SC2034 # not every script inspects links
+inspect_link() { # LINK KIND
+    link_target=$home
+    [ "$2" = home ] || link_target=$home${analytics_folder:+/$analytics_folder}
+    link_parent=$(existing_parent "$1")
+    link_state=blocked
+    # shellcheck disable=SC3013 # every current shell has -ef
+    if [ -h "$1" ] && { [ "$1" -ef "$link_target" ] || [ "$(readlink -- "$1")" = "$link_target" ]; }; then
+        link_state=ready
+    elif [ "$2" = home ] && [ -r "$1/bin/version.txt" ]; then
+        link_state=ready
+    elif [ -e "$1" ] || [ -h "$1" ]; then
+        link_advice="$1 exists, but Spark needs a symbolic link to $link_target there: move it away"
+        [ "$2" != home ] || link_advice="$link_advice, or give all analyzers the same installation folder"
+    elif [ ! -d "$link_parent" ] || [ ! -x "$link_parent" ]; then
+        link_advice="Spark needs the symbolic link $1, but $(id -un) cannot open $link_parent as a folder: correct that first"
+    elif [ ! -w "$link_parent" ] && [ "$(id -u)" = 0 ]; then
+        link_advice="Spark needs the symbolic link $1, but root cannot write in $link_parent: make that folder writable"
+    else
+        link_advice="Spark needs the symbolic link $1: run as root first: mkdir -p '$(dirname -- "$1")' && ln -s '$link_target' '$1'"
+        if [ -w "$link_parent" ] || [ "$by_root" = 1 ]; then
+            link_state=missing
+        fi
+    fi
+}
