@@ -123,15 +123,17 @@ QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
 
 QString hostsStep(const QByteArray &lines)
 {
-    if (lines.isEmpty())
-        return {};
     const QString head =
-        u"\n"
-        "## 2. Host names\n\n"
-        "Add the lines in `das-setup/hosts` to `/etc/hosts`, or the names to DNS"_s;
+        u"\n## 2. Host names\n\n"
+        "This host must resolve its own name, which `uname -n` prints. If it does not, `check.sh` "
+        "prints the line to add to `/etc/hosts`.\n"_s;
+    if (lines.isEmpty())
+        return head;
+    const QString request =
+        u"\nAdd the lines in `das-setup/hosts` to `/etc/hosts`, or the names to DNS"_s;
     if (lines.count('\n') > kMaxHosts)
-        return head + u".\n"_s;
-    return head + u":\n\n```\n"_s + QString::fromUtf8(lines) + u"```\n"_s;
+        return head + request + u".\n"_s;
+    return head + request + u":\n\n```\n"_s + QString::fromUtf8(lines) + u"```\n"_s;
 }
 
 /// In start mode the launcher's own -DdisableMl=false comes behind the caller's (facts: launcher,

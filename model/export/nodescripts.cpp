@@ -268,6 +268,7 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
         assignment("jdk"_L1, profile.traits.needsJava8 ? u"8"_s : u"7 or 8"_s) +
         assignment("synchronizes"_L1,
                    QString::number(int(plan.deploymentSync.kind == SyncKind::Svn))) +
+        assignment("runs_spark"_L1, QString::number(int(runsSparkWorker(plan, node)))) +
         assignment("heap"_L1,
                    QString::number(megabytesOf(node.heapSize.isEmpty() ? profile.traits.heapSize
                                                                        : node.heapSize))) +

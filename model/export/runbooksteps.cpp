@@ -192,18 +192,20 @@ QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool is
 QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan,
                                 const QList<NodeChanges> &changes)
 {
-    QList<RunbookStep> steps{prepareNodes(profile, plan),
-                             makeDatabases(plan),
-                             makeIndexFolder(profile, plan),
-                             putBundles(plan),
-                             nameMailServer(profile),
-                             {RunbookTopic::Names,
-                              Text::tr("Add the host names"),
-                              Text::tr("Add them to /etc/hosts on every node, or to DNS."),
-                              {},
-                              QString::fromUtf8(hostsLines(plan))},
-                             createLinks(profile, plan),
-                             encryptPasswords(profile, plan)};
+    QList<RunbookStep> steps{
+        prepareNodes(profile, plan),
+        makeDatabases(plan),
+        makeIndexFolder(profile, plan),
+        putBundles(plan),
+        nameMailServer(profile),
+        {RunbookTopic::Names,
+         Text::tr("Add the host names"),
+         Text::tr("Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its "
+                  "own name, check.sh prints one more line."),
+         {},
+         QString::fromUtf8(hostsLines(plan))},
+        createLinks(profile, plan),
+        encryptPasswords(profile, plan)};
     const auto startCommand = [&](const NodePlan &node) {
         const auto of = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
         const QString line = u"cd %1 && %2"_s.arg(

@@ -1,8 +1,10 @@
 # Says whether this node is ready for the start of its server; changes nothing.
 # Usage: sh check.sh [--names-come] [--home-comes] [--links-come] [--by-root] [DAS_HOME]    as the user that will run the server
-# With --names-come the lines of the file hosts beside it count as if they were in /etc/hosts already; with --home-comes
-# the installation folder may be missing. With --links-come a symbolic link may be missing if apply.sh can create it; --by-root
-# says that root will run apply.sh.
+# A deployment uses the options to say what it is about to do:
+#     --names-come  it adds the lines of the file hosts beside this script, and the name of this host, to /etc/hosts
+#     --home-comes  it creates the installation folder
+#     --links-come  it runs apply.sh, which creates the missing symbolic links
+#     --by-root     it does so as root
 # Exit codes: 0 ready, 1 something has to be done first.
 
 names_come=0
@@ -131,6 +133,22 @@ check_address() {
     fi
 }
 
+# Spark's executors fail on a host that cannot resolve its own name; a server only warns (facts: spark, own host name).
+check_own_name() {
+    name=$(uname -n)
+    own=$(lookup "$address")
+    advice="this host cannot resolve its own name: add the line \"${own:-$address} $name\" to /etc/hosts"
+    if [ -n "$(lookup "$name")" ]; then
+        passed "the name of this host, $name, has an address"
+    elif [ "$names_come" = 1 ]; then
+        passed "the name of this host, $name, will be added to the hosts file"
+    elif [ "$runs_spark" = 1 ]; then
+        failed "$advice"
+    else
+        warned "$advice"
+    fi
+}
+
 # HBase and Spark also ask which name an address has.
 check_way_back() { # ADDRESS NAMES
     back=$(getent hosts "$1" | awk '{ $1 = ""; print $0 " "; exit }')
@@ -216,9 +234,10 @@ report=$(
     check_limits
     if command -v getent >/dev/null; then
         check_address
+        check_own_name
         check_names
     else
-        warned "getent is missing: names and addresses were not looked up"
+        warned "getent is missing: names and addresses, including the name of this host, were not looked up"
     fi
     check_ports
     {

@@ -162,6 +162,31 @@ private slots:
             u"ok       database.invalid:%1 answers (MySQL)\n"_s.arg(m_service.serverPort())));
     }
 
+    void host_that_cannot_resolve_its_own_name_is_reported_data()
+    {
+        QTest::addColumn<QStringList>("shell");
+        QTest::newRow("dash") << QStringList{u"/bin/dash"_s}; // busybox runs its own uname
+    }
+    void host_that_cannot_resolve_its_own_name_is_reported()
+    {
+        const QByteArray path = qgetenv("PATH");
+        const auto restore = qScopeGuard([&path] { qputenv("PATH", path); });
+        ScriptHome::put(m->folder.filePath(u"tools/uname"_s), "#!/bin/sh\necho own.invalid\n",
+                        0755);
+        qputenv("PATH", m->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
+        const QString advice =
+            u"this host cannot resolve its own name: add the line \"127.0.0.1 own.invalid\""_s;
+        const ScriptRun analyzer = check();
+        QCOMPARE(analyzer.exitCode, 1);
+        QVERIFY2(analyzer.output.contains(u"failed   "_s + advice), qPrintable(analyzer.output));
+        QCOMPARE(check("1.8.0_292", {u"--names-come"_s}).exitCode, 0);
+
+        m->node.roles = Role::Receiver;
+        const ScriptRun receiver = check();
+        QCOMPARE(receiver.exitCode, 0);
+        QVERIFY2(receiver.output.contains(u"warning  "_s + advice), qPrintable(receiver.output));
+    }
+
     void missing_link_fails_unless_the_deployment_creates_it_data() { shells(); }
     void missing_link_fails_unless_the_deployment_creates_it()
     {

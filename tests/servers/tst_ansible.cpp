@@ -13,6 +13,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
+#include <sched.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -111,6 +112,9 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
+        // All hosts get a name that does not resolve, so the deployment has to add it.
+        const QByteArrayView name = "own.invalid";
+        QVERIFY(::unshare(CLONE_NEWUTS) == 0 && ::sethostname(name.data(), name.size()) == 0);
         m_cluster.start();
         const test::CliRun written =
             test::runVerb({u"ansible"_s, path(u"cluster.dasplan"_s), u"--out"_s, path(u"out"_s)});
@@ -228,6 +232,8 @@ private slots:
                 QVERIFY(!isPrivate || (info.permissions() & QFile::ReadOther) == 0);
             }
             QVERIFY(readFile(path(u"hosts/"_s + node.id))->contains("receiver1.example.com"));
+            QVERIFY(
+                readFile(path(u"hosts/"_s + node.id))->contains(node.ip.toUtf8() + " own.invalid"));
         }
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), m_plan.nodes[2].home);
         const QStringList started = m_cluster.java.starts();

@@ -19,6 +19,7 @@ except ImportError:  # Python 2
 
 from ansible.module_utils.das_setup_account import give, shell_as
 from ansible.module_utils.das_setup_bundle import Refused
+from ansible.module_utils.das_setup_hosts import may_write_hosts
 
 CLOCKS_DIFFER = 30  # seconds, from which on HBase turns region servers away
 
@@ -104,7 +105,7 @@ def free_gigabytes(path):
 
 def check(module, bundle, java_home, is_missing):
     """What the host is, and what it says of itself; refuses one that is not ready."""
-    options = ['--names-come'] if module.params['hosts_file'] and os.geteuid() == 0 else []
+    options = ['--names-come'] if may_write_hosts(module) else []
     options += ['--home-comes'] if is_missing else []
     options += ['--links-come'] + (['--by-root'] if os.geteuid() == 0 else [])
     lines = check_clock(module.params['time']) + run_script(module, bundle, java_home, options)

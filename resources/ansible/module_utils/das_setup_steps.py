@@ -14,7 +14,7 @@ from ansible.module_utils.common.text.converters import to_bytes, to_text
 from ansible.module_utils.das_setup_account import as_owner
 from ansible.module_utils.das_setup_bundle import Bundle, Refused
 from ansible.module_utils.das_setup_check import check, check_java, java_home_of, quote
-from ansible.module_utils.das_setup_hosts import name_hosts
+from ansible.module_utils.das_setup_hosts import add_names, name_hosts
 from ansible.module_utils.das_setup_job import Job
 from ansible.module_utils.das_setup_memory import (
     begin, other_at_work, own_id, recall, settle, standing_writes, writes_since)
@@ -72,7 +72,7 @@ def survey(module):
             found['files'] = bundle.changes(memory)
             if any(one['restarts'] for one in found['files']):  # what is stopped has to start again
                 check_java(module, java_home_of(module))
-            found['prepared'] = name_hosts(module, module.params['hosts_lines']) is None and is_service_made(module, bundle)
+            found['prepared'] = add_names(module) is None and is_service_made(module, bundle)
             if not found['files'] and not module.params['is_back'] and bundle.waits('apply.sh'):  # only symbolic links are missing
                 found['prepared'] = False
         except Refused as refused:  # the program says it of all nodes
@@ -160,8 +160,7 @@ def place(module):
             if module.check_mode:
                 return dict(changed=True)
             make(home, pack, module.params['account'])
-        lines = module.params['hosts_lines']
-        undo['names'] = name_hosts(module, lines) if lines else None
+        undo['names'] = add_names(module)
         bundle = Bundle(module)
         undo['files'] = undo['home'] or bundle.waits('apply.sh')
         if undo['files'] and not module.check_mode:
@@ -253,8 +252,7 @@ def change(module):
         steps = ['rollback'] * len(writes_since(home, memory)) if is_back else ['apply'] * waits
         if module.check_mode:
             return dict(changed=True)
-        if module.params['hosts_lines']:
-            name_hosts(module, module.params['hosts_lines'])
+        add_names(module)
         if not is_back:
             begin_writing(module)
         job.begin(bundle, ['service', 'stop'] + steps + ['start'], started_by(module, now, before),
@@ -281,18 +279,13 @@ def unchange(module):
     raise Refused(module.params['objection'], is_back=True, now='Its old files are back, and it runs with them')
 
 
-def name_hosts_back(module, is_gone):
-    if module.params['hosts_lines'] or is_gone:
-        name_hosts(module, [] if is_gone else module.params['hosts_lines'])
-
-
 def forced(module):
     return ['--force'] if module.params['force'] else []
 
 
 def restore(module):
     memory = recall(module.params['home'], module.params['own'])
-    name_hosts_back(module, False)
+    add_names(module)
     bundle = Bundle(module)
     for _write in writes_since(module.params['home'], memory):
         code, said = bundle.run('rollback.sh', *forced(module))
@@ -339,7 +332,7 @@ def leave(module):
         memory = recall(home, module.params['own'])
         settle_once(module, stop_and_go_back(module, writes_since(home, memory), memory))
         said = take_away(home)
-    name_hosts_back(module, True)
+    name_hosts(module, [])
     return dict(changed=True, said=said)
 
 
