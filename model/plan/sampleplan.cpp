@@ -79,7 +79,9 @@ NodePlan withDerivedValues(NodePlan node, const QString &productId)
     node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;
     node.database = prefix + node.id;
-    node.home = u"/home/"_s + node.id + u'/' + productId;
+    // Unlike in the guide, all analyzers share one path (facts: spark, different folders).
+    const QString parent = node.roles.testFlag(Role::Analyzer) ? prefix : node.id;
+    node.home = u"/home/"_s + parent + u'/' + productId;
     return node;
 }
 

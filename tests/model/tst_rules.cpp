@@ -500,14 +500,17 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         [](ClusterPlan &p) { p.spark.masterCount = 1; });
     row("error spark.symbolic-link.not-absolute spark/symbolicLink",
         [](ClusterPlan &p) { p.spark.symbolicLink = u"home/link"_s; });
-    row("error spark.symbolic-link.missing spark/symbolicLink",
-        [](ClusterPlan &p) { p.spark.symbolicLink.clear(); });
+    row("error spark.symbolic-link.missing spark/symbolicLink", [](ClusterPlan &p) {
+        p.spark.symbolicLink.clear();
+        p.nodes[3].home = u"/srv/das"_s;
+    });
     row("hint spark.home.different nodes/2/home",
         [](ClusterPlan &p) { p.nodes[3].home = u"/srv/das"_s; });
     row("error spark.symbolic-link.is-home spark/symbolicLink",
         [](ClusterPlan &p) { p.spark.symbolicLink = p.nodes[0].home; });
     row("warning spark.symbolic-link.shared spark/symbolicLink", [](ClusterPlan &p) {
         p.nodes[3].ip = p.nodes[2].ip;
+        p.nodes[3].home = u"/srv/das"_s;
         p.nodes[3].port = 4001;
         p.nodes[3].portOffset = 1;
     });

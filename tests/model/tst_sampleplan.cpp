@@ -13,6 +13,7 @@ private slots:
     void default_sample_is_the_cluster_from_the_wso2_guide();
     void only_das_3_0_0_uses_hdfs();
     void minimum_ha_nodes_have_all_roles();
+    void analyzers_have_one_installation_folder();
     void ei_analytics_keeps_its_port_offset_and_uses_mysql();
     void every_sample_has_all_roles_and_a_committing_node_data();
     void every_sample_has_all_roles_and_a_committing_node();
@@ -72,6 +73,16 @@ void TestSamplePlan::minimum_ha_nodes_have_all_roles()
     QCOMPARE(plan.nodes.size(), 2);
     for (const Role role : allRoles())
         QCOMPARE(plan.nodesWith(role).size(), 2);
+}
+
+void TestSamplePlan::analyzers_have_one_installation_folder()
+{
+    for (const Pattern pattern : {Pattern::FullyDistributed, Pattern::MinimumHa, Pattern::Custom}) {
+        const QList<NodePlan> analyzers =
+            samplePlan(pattern, u"wso2das-3.1.0"_s).nodesWith(Role::Analyzer);
+        QCOMPARE(analyzers.size(), 2);
+        QCOMPARE(analyzers[0].home, analyzers[1].home);
+    }
 }
 
 void TestSamplePlan::ei_analytics_keeps_its_port_offset_and_uses_mysql()

@@ -26,6 +26,7 @@ private slots:
     void nodes_on_one_host_get_free_ports();
     void suggested_node_is_derived_from_its_neighbour_data();
     void suggested_node_is_derived_from_its_neighbour();
+    void new_analyzer_gets_the_folder_of_the_others();
 };
 
 void TestNodeRanges::range_expands_to_its_values_data()
@@ -179,6 +180,22 @@ void TestNodeRanges::nodes_on_one_host_get_free_ports()
     grown.nodes += {node, third};
     for (const Issue &issue : validate(grown, profileById(plan.product)))
         QVERIFY2(!issue.id.contains("port"_L1), qPrintable(issue.message));
+}
+
+void TestNodeRanges::new_analyzer_gets_the_folder_of_the_others()
+{
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    plan.nodes.removeAt(3);
+    NodePlan &first = plan.nodes[2];
+    first.home = u"/home/analyzer1/das"_s;
+    QCOMPARE(suggestedNode(plan, &first).home, first.home);
+
+    NodePlan onSameHost;
+    onSameHost.id = u"analyzer2"_s;
+    onSameHost.roles = Role::Analyzer;
+    onSameHost.ip = first.ip;
+    deriveNames(plan, first, onSameHost);
+    QCOMPARE(onSameHost.home, u"/home/analyzer2/das"_s);
 }
 
 void TestNodeRanges::suggested_node_is_derived_from_its_neighbour_data()

@@ -74,6 +74,21 @@ QStringList nodeValues(const ClusterPlan &plan, QString NodePlan::*member)
     return values;
 }
 
+/// Returns the installation folder that all analyzers have, which a new analyzer at `address`
+/// should get too (facts: spark, different folders). Returns an empty string if their folders
+/// differ, or if a node at that address already uses the folder.
+QString commonAnalyzerHome(const ClusterPlan &plan, const QString &address)
+{
+    const QList<NodePlan> analyzers = plan.nodesWith(Role::Analyzer);
+    if (analyzers.isEmpty() || haveDifferentHomes(analyzers))
+        return {};
+    const QString home = analyzers.first().home;
+    const bool isTaken = std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
+        return !address.isEmpty() && node.ip == address && node.home == home;
+    });
+    return isTaken ? QString() : home;
+}
+
 } // namespace
 
 QString incrementedName(const QString &text, int steps)
@@ -167,6 +182,8 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
 
 void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
 {
+    if (node.home.isEmpty() && node.roles.testFlag(Role::Analyzer))
+        node.home = commonAnalyzerHome(plan, node.ip);
     for (QString NodePlan::*member : {&NodePlan::hostName, &NodePlan::managementHostName,
                                       &NodePlan::database, &NodePlan::home}) {
         if ((node.*member).isEmpty())

@@ -37,7 +37,8 @@ NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles);
 /// belong to an unrelated host.
 NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
 /// Fills in the empty host names, database name and installation folder of `node`, following the
-/// pattern of `templateNode`. The ID and address of `node` must already be set.
+/// pattern of `templateNode`. An analyzer gets the folder that the other analyzers share. The ID,
+/// roles and address of `node` must already be set.
 void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node);
 
 } // namespace das
