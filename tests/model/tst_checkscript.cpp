@@ -241,7 +241,7 @@ private slots:
                         "[ -e wso2carbon.pid ] || echo \"started with $*\"\n");
         const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
         ScriptHome::put(m->home + u"/wso2carbon.pid"_s, own + '\n');
-        m->giveTo(0);
+        m->setOwner(0);
         const ScriptRun start = m->run(shell, u"start.sh"_s);
         QVERIFY2(start.exitCode == 0, qPrintable(start.output));
         QVERIFY2(start.output.startsWith("started with "_L1), qPrintable(start.output));
@@ -262,7 +262,7 @@ private slots:
         first.close();
         m->unpack();
         ScriptHome::put(m->home + u"/bin/wso2server.sh"_s, "echo started\n");
-        m->giveTo(0);
+        m->setOwner(0);
         QProcess start;
         start.start(u"sh"_s, {m->bundle + u"/das-setup/start.sh"_s, m->home});
         QVERIFY(start.waitForReadyRead());

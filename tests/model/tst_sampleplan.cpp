@@ -17,7 +17,10 @@ private slots:
     void ei_analytics_keeps_its_port_offset_and_uses_mysql();
     void every_sample_has_all_roles_and_a_committing_node_data();
     void every_sample_has_all_roles_and_a_committing_node();
-    void samples_name_only_hosts_reserved_for_documentation_data() { everySampleIsComplete_data(); }
+    void samples_name_only_hosts_reserved_for_documentation_data()
+    {
+        every_sample_has_all_roles_and_a_committing_node_data();
+    }
     void samples_name_only_hosts_reserved_for_documentation();
 };
 
