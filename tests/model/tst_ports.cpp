@@ -182,6 +182,7 @@ void TestPorts::ports_collide_only_at_known_offset_differences()
     QFETCH(QSet<int>, differences);
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
     plan.nodes[1].ip = plan.nodes[0].ip;
+    plan.nodes[1].home = u"/opt/second"_s;
     plan.nodes[1].port = 3999;
     const int stock = plan.nodes[0].portOffset;
     for (int difference = 1; difference <= 320; ++difference) {
@@ -332,6 +333,7 @@ void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
     for (const ProductProfile &profile : builtInProfiles()) {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
         plan.nodes[1].ip = plan.nodes[0].ip;
+        plan.nodes[1].home = u"/opt/second"_s;
         plan.nodes[1].port = 4001;
         plan.nodes[1].portOffset = plan.nodes[0].portOffset + 1;
         const QList<Issue> issues = issuesOf(plan);

@@ -663,8 +663,10 @@ void TestRules::no_issue_shows_a_password()
 void TestRules::fixes_separate_the_ports_of_nodes_on_one_host()
 {
     ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
-    for (NodePlan &node : plan.nodes)
+    for (NodePlan &node : plan.nodes) {
         node.ip = u"192.0.2.21"_s;
+        node.home = u"/opt/"_s + node.id;
+    }
     // Each fix is offered for one node; taken one by one they lead to a cluster without errors.
     for (int step = 0; step < 20; ++step) {
         const QList<Issue> issues = issuesOf(plan);

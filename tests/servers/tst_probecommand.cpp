@@ -100,6 +100,7 @@ private slots:
         for (int i = 0; i < m_plan.nodes.size(); ++i) {
             NodePlan &node = m_plan.nodes[i];
             node.ip = u"127.0.0.1"_s;
+            node.home = u"/opt/"_s + node.id;
             node.hostName = u"localhost"_s;
             node.managementHostName = u"localhost"_s;
             node.port = 4000 + i;
