@@ -1,6 +1,6 @@
-959299f4e42c7d09d871f75f61e886a172395b668efba4801030a007794f52c8  sample/fully-distributed/rollout/bundles/dashboard.service.sh
-f0f2d754afae098f9d2c22bfc3144d6e0693bad82ca0da2ef81cbd6fe5695861  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
-0656805db18c9919ae889a552fc76506a2ae13bc2c5550a6ea8c44ddaf5d6f96  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-382cdf1e2c41be9acf318e2fada7981793a57a676eae8459b598a9e0a934079c  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
-0656805db18c9919ae889a552fc76506a2ae13bc2c5550a6ea8c44ddaf5d6f96  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-58f4fb136d3e28d5878f9950e2f49435a07eae6b545edb9dc7d13d322d8fe8ac  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh
+17c1b06e6b7cd70471c23d69daf239a4feb0776b9d15d9ab7dd91500d0b7d8ce  sample/fully-distributed/rollout/bundles/dashboard.service.sh
+18713d26e2e13c0a074dc3dcf032c27e757bcc04995cc8b64ab1c6805d538f8e  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
+beef6d007d1c664c8d02d6c10120a601e6aae57de2d804258b8c20a431310746  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+1bb9c127bb03256dee5e4c2ab725f7b687111c9101ef3115b938da418b58cf85  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
+beef6d007d1c664c8d02d6c10120a601e6aae57de2d804258b8c20a431310746  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+be0e73ec0d399a75bf76e1353aa02782559f30dd6b1ef9f042b9a3ed1311bfb9  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh

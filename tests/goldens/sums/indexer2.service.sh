@@ -1,6 +1,6 @@
-32a3fb64ed553d42e780602f478004b76f56f998a3be9bf5b1d96b60c21e1c47  sample/fully-distributed/rollout/bundles/indexer2.service.sh
-32a3fb64ed553d42e780602f478004b76f56f998a3be9bf5b1d96b60c21e1c47  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
-bb5d881b05e8b657477c37ac508c52f89c6f3d6456be6b68822ddf7288f931f4  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-9d36dd9cf7f7c5b98650686ad9156ce81a0dbb572caf7c6832b24dc798325e42  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
-bb5d881b05e8b657477c37ac508c52f89c6f3d6456be6b68822ddf7288f931f4  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-59c4389d8dbfa409f12ac1a06802938d7ce3fcfaef3ddd734f707b39f9e5abd7  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh
+22357b2f138cd05f98c0a248eefbeb3342c2ef6e23f8debfe8fb78b1c1ebcaa6  sample/fully-distributed/rollout/bundles/indexer2.service.sh
+22357b2f138cd05f98c0a248eefbeb3342c2ef6e23f8debfe8fb78b1c1ebcaa6  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
+e19cfb64ced3e18631a701b2f080f3cdab9ab632f422ee7249597ec14711ff41  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+73cc7dfee4d3481e30f5b01246430c611f6b5c9031dc77dd835c32653421f822  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
+e19cfb64ced3e18631a701b2f080f3cdab9ab632f422ee7249597ec14711ff41  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+9ff747b5e13a5ecf80313ec753377fc50d92d1635c55aece7c02060bd476c932  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh

@@ -18,10 +18,10 @@ das_nodes:
     home: "/home/intake2/wso2das-3.0.0"
   - id: "evaluation1"
     address: "192.0.2.23"
-    home: "/home/evaluation1/wso2das-3.0.0"
+    home: "/home/das/wso2das-3.0.0"
   - id: "evaluation2"
     address: "192.0.2.24"
-    home: "/home/evaluation2/wso2das-3.0.0"
+    home: "/home/das/wso2das-3.0.0"
 das_witness: "{{ groups['das_first'][0] }}"
 das_hosts_lines:
   - "192.0.2.167 hbase1.example.com"

@@ -24,6 +24,7 @@ das_service: true
 das_free_megabytes: 1024
 
 # The names of the plan, as a block in the hosts file: for root to write. Not needed where DNS knows them.
+# The block also gets the name of the host itself, if that name does not resolve.
 das_manage_hosts: true
 das_hosts_file: /etc/hosts
 

@@ -4,11 +4,11 @@ das_id: "evaluation2"
 das_roles:
   - "analyzer"
   - "dashboard"
-das_home: "/home/evaluation2/wso2das-3.0.0"
+das_home: "/home/das/wso2das-3.0.0"
 das_address: "192.0.2.24:4000"
 das_own:
   address: "192.0.2.24"
-  home: "/home/evaluation2/wso2das-3.0.0"
+  home: "/home/das/wso2das-3.0.0"
   domain: "wso2.qa.das.domain"
 das_start: "sh bin/wso2server.sh start -DdisableEventSink=true -DdisableDataPurging=true -DdisableIndexing=true -DenableAnalyticsStats=true"
 das_unit: "das-evaluation2"

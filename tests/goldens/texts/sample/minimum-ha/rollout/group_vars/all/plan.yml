@@ -12,10 +12,10 @@ das_id_files:
 das_nodes:
   - id: "node1"
     address: "192.0.2.217"
-    home: "/home/node1/wso2das-3.0.0"
+    home: "/home/das/wso2das-3.0.0"
   - id: "node2"
     address: "192.0.2.218"
-    home: "/home/node2/wso2das-3.0.0"
+    home: "/home/das/wso2das-3.0.0"
 das_witness: "{{ groups['das_first'][0] }}"
 das_hosts_lines:
   - "192.0.2.217 node1.example.com mgt.node1.example.com"

@@ -6,11 +6,11 @@ das_roles:
   - "indexer"
   - "analyzer"
   - "dashboard"
-das_home: "/home/node2/wso2das-3.0.0"
+das_home: "/home/das/wso2das-3.0.0"
 das_address: "192.0.2.218:4000"
 das_own:
   address: "192.0.2.218"
-  home: "/home/node2/wso2das-3.0.0"
+  home: "/home/das/wso2das-3.0.0"
   domain: "wso2.qa.das.domain"
 das_start: "sh bin/wso2server.sh start"
 das_unit: "das-node2"
