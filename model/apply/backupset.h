@@ -52,8 +52,8 @@ struct BackupSet {
     /// All installation folders of the same deployment. Empty if a script made the backup.
     QStringList homes;
     QList<SavedFile> files;
-    /// The folders that were created, outer ones first. Those for new files are relative to the
-    /// home, those for links are absolute.
+    /// The folders that the deployment created, parents first. A folder for a new file is relative
+    /// to the installation folder, and a folder for a link is absolute.
     QStringList folders;
     QList<SavedLink> links;
 

@@ -107,7 +107,7 @@ Result<> removeStaged(const QList<BackupSet> &sets)
     return {};
 }
 
-/// The folders that were made for new files and links, as far as they are empty.
+/// Removes the folders that the deployment created for new files and links, if they are empty.
 void removeFolders(const BackupSet &set)
 {
     for (auto folder = set.folders.crbegin(); folder != set.folders.crend(); ++folder)
