@@ -196,7 +196,8 @@ private slots:
                 {{kDatabasePasswordName, password}, {kSvnPasswordName, password}});
             QTRY_VERIFY(sample.page()->isComplete());
             QVERIFY(!sample.page()->validatePage());
-            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kComputing);
+            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->blocksNavigation(),
+                                     test::kBackgroundWorkTimeoutMs);
         };
         const QStringList &questions = sample.driver.dialogs().confirmations;
 
@@ -231,7 +232,8 @@ private slots:
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
         QCOMPARE(sample.driver.dialogs().confirmations.size(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(QFileInfo::exists(sample.path(u"receiver1.zip~"_s)));
     }
 

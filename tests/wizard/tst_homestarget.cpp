@@ -130,8 +130,8 @@ private slots:
         sample.driver.session().update(u"domain"_s,
                                        [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
-                                  test::kComputing);
-        QTRY_VERIFY_WITH_TIMEOUT(sample.page()->isComplete(), test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(sample.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         sample.write();
         sample.driver.click(u"writeRemedyButton"_s);
         sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
@@ -141,13 +141,14 @@ private slots:
         sample.driver.dialogs().yesAnswer = false;
         sample.driver.click(u"restoreButton"_s);
         QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
-        QVERIFY(!sample.page()->holdsWindow());
+        QVERIFY(!sample.page()->blocksNavigation());
 
         sample.driver.dialogs().yesAnswer = true;
         for (const test::Tree &expected : {first, sample.stock}) {
             sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
             sample.driver.click(u"restoreButton"_s);
-            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kBackgroundWorkTimeoutMs);
+            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->blocksNavigation(),
+                                     test::kBackgroundWorkTimeoutMs);
             QVERIFY(sample.headline().startsWith(u"7 nodes restored"_s));
             QCOMPARE(test::firstDifference(test::snapshotTree(sample.homes()), expected),
                      QString());
@@ -176,7 +177,7 @@ private slots:
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Next"_s);
         sample.driver.next();
         QCOMPARE(tabs->currentIndex(), 0);
-        QVERIFY(!sample.page()->holdsWindow());
+        QVERIFY(!sample.page()->blocksNavigation());
     }
 
     void reopened_plan_offers_its_backups()

@@ -153,7 +153,8 @@ public:
         see(u"survey"_s, found);
         driver.dialogs().yesAnswer = false;
         page()->validatePage();
-        if (QTest::qWaitFor([this] { return !page()->holdsWindow(); }, test::kComputing))
+        if (QTest::qWaitFor([this] { return !page()->blocksNavigation(); },
+                            test::kBackgroundWorkTimeoutMs))
             page()->validatePage();
         return driver.dialogs().confirmations.value(0);
     }
@@ -458,7 +459,7 @@ private slots:
         const QString question = sample.questionAfterSurvey(
             R"({"nodes": [{"id": "old", "address": "192.0.2.99", "home": "/opt/das"}]})");
         QVERIFY2(question.startsWith(u"Remove 1 node"_s), qPrintable(question));
-        QVERIFY(!sample.page()->holdsWindow());
+        QVERIFY(!sample.page()->blocksNavigation());
     }
 
     void replacing_an_unfinished_deployment_needs_confirmation()
@@ -467,7 +468,7 @@ private slots:
         const QString question = sample.questionAfterSurvey(
             R"({"open": true, "by": {"who": "admin@elsewhere", "folder": "/none", "since": "today"}})");
         QCOMPARE(question, u"Replace the unfinished deployment?"_s);
-        QVERIFY(!sample.page()->holdsWindow());
+        QVERIFY(!sample.page()->blocksNavigation());
     }
 
     void failure_to_update_the_snapshots_is_reported()
