@@ -21,7 +21,7 @@ constexpr qint64 kMegabyte = 1024LL * 1024;
 /// The number of bytes per read. It is small because every read allocates a buffer of this size.
 constexpr qint64 kChunkSize = 16LL * 1024;
 
-tl::unexpected<Error> failedToWrite(const QString &path)
+tl::unexpected<Error> writeError(const QString &path)
 {
     const QString reason = QString::fromLocal8Bit(std::strerror(errno));
     return fail(Text::tr("cannot be written: %1").arg(reason), path);
@@ -49,11 +49,11 @@ Result<> writeInPlace(const QString &path, const QByteArray &bytes)
 {
     std::FILE *file = std::fopen(QFile::encodeName(path).constData(), "ab");
     if (file == nullptr)
-        return failedToWrite(path);
+        return writeError(path);
     const auto size = static_cast<size_t>(bytes.size());
     const bool isWritten = std::fwrite(bytes.constData(), 1, size, file) == size;
     if (std::fclose(file) != 0 || !isWritten)
-        return failedToWrite(path);
+        return writeError(path);
     return {};
 }
 
@@ -103,11 +103,11 @@ Result<> writeFile(const QString &path, const QByteArray &bytes,
         return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
     if (exists && ::geteuid() == 0 &&
         ::fchown(file.handle(), existing.st_uid, existing.st_gid) != 0)
-        return failedToWrite(path);
+        return writeError(path);
     file.close();
     if (std::rename(QFile::encodeName(file.fileName()).constData(),
                     QFile::encodeName(target).constData()) != 0)
-        return failedToWrite(path);
+        return writeError(path);
     file.setAutoRemove(false);
     return {};
 }
@@ -119,8 +119,8 @@ Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &byte
     const bool needsCopy = isFile && readFile(target).value_or(QByteArray()) != bytes;
     if (needsCopy) {
         QFile::remove(target + kBackupCopySuffix);
-        if (QFile older(target); !older.copy(target + kBackupCopySuffix))
-            return fail(Text::tr("cannot be written: %1").arg(older.errorString()),
+        if (QFile existingFile(target); !existingFile.copy(target + kBackupCopySuffix))
+            return fail(Text::tr("cannot be written: %1").arg(existingFile.errorString()),
                         target + kBackupCopySuffix);
     }
     return writeFile(target, bytes, kPublicFile).map([needsCopy] { return needsCopy; });

@@ -31,7 +31,7 @@ Result<QByteArray> readRegularFile(const QString &path);
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions);
 
-/// The suffix for the backup copy of an overwritten file that the user may have edited.
+/// The file name suffix of the copy that preserves a file before it is overwritten ("a.md~").
 inline const QString kBackupCopySuffix = u"~"_s;
 
 /// Writes a world-readable file. If the file exists with different content, it is first copied to

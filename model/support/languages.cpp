@@ -34,7 +34,8 @@ public:
         if (t_englishScopeDepth > 0)
             return {};
         QString text = QTranslator::translate(context, source, disambiguation, count);
-        // U+2068 and U+2069 are the Unicode characters that start and end a bidirectional isolate.
+        // Wrap %1 to %9 in Unicode bidirectional isolates (U+2068, U+2069), so that an argument
+        // such as a path keeps its direction within right-to-left text.
         static const QRegularExpression placeholder(u"(%[1-9])"_s);
         if (m_isolation == BidiIsolation::On)
             text.replace(placeholder, u"\u2068\\1\u2069"_s);
@@ -49,18 +50,20 @@ private:
 /// translation file was loaded.
 void replaceTranslator(const QString &name, QTranslator *translator, bool isLoaded)
 {
-    delete QCoreApplication::instance()->findChild<QTranslator *>(name); // also uninstalls it
+    // Deleting the previous translator also uninstalls it.
+    delete QCoreApplication::instance()->findChild<QTranslator *>(name);
     translator->setObjectName(name);
     if (isLoaded)
         QCoreApplication::installTranslator(translator);
 }
 
 /// Returns 2 if the locales match exactly, 1 if only their territories differ, and 0 otherwise.
-int matchScore(const QLocale &offered, const QLocale &wanted)
+int matchScore(const QLocale &supportedLocale, const QLocale &wanted)
 {
-    if (offered.language() != wanted.language() || offered.script() != wanted.script())
+    if (supportedLocale.language() != wanted.language() ||
+        supportedLocale.script() != wanted.script())
         return 0;
-    return offered.territory() == wanted.territory() ? 2 : 1;
+    return supportedLocale.territory() == wanted.territory() ? 2 : 1;
 }
 
 } // namespace
@@ -78,17 +81,17 @@ const QList<Language> &languages()
 QString languageFor(const QStringList &wanted)
 {
     for (const QString &name : wanted) {
-        QString best;
+        QString bestLanguageCode;
         int bestScore = 0;
         for (const Language &language : languages()) {
             const int score = matchScore(QLocale(language.code), QLocale(name));
             if (score > bestScore) {
-                best = language.code;
+                bestLanguageCode = language.code;
                 bestScore = score;
             }
         }
         if (bestScore > 0)
-            return best;
+            return bestLanguageCode;
     }
     return u"en"_s;
 }
@@ -97,8 +100,8 @@ void useLanguage(const QString &code, BidiIsolation isolation)
 {
     initTranslations();
     const QLocale locale(code);
-    const QLocale desktop = QLocale::system();
-    QLocale::setDefault(matchScore(locale, desktop) > 0 ? desktop : locale);
+    const QLocale systemLocale = QLocale::system();
+    QLocale::setDefault(matchScore(locale, systemLocale) > 0 ? systemLocale : locale);
 
     QCoreApplication *application = QCoreApplication::instance();
     auto *qtTranslator = new QTranslator(application);
@@ -107,9 +110,9 @@ void useLanguage(const QString &code, BidiIsolation isolation)
                                          QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
     // The translator that is installed last is searched first. A text without a translation thus
     // falls back to the English file, which has the plural forms ("1 node", not "1 nodes").
-    auto *englishPlurals = new Translator(BidiIsolation::Off, application);
-    replaceTranslator(u"englishPlurals"_s, englishPlurals,
-                      englishPlurals->load(u":/das/das-setup_en.qm"_s));
+    auto *englishPluralTranslator = new Translator(BidiIsolation::Off, application);
+    replaceTranslator(u"englishPlurals"_s, englishPluralTranslator,
+                      englishPluralTranslator->load(u":/das/das-setup_en.qm"_s));
     const bool isRightToLeft = locale.textDirection() == Qt::RightToLeft;
     auto *applicationTranslator =
         new Translator(isRightToLeft ? isolation : BidiIsolation::Off, application);

@@ -7,8 +7,9 @@ namespace das {
 /// A callback that long-running operations poll. Return true to cancel the operation.
 using CancelCheck = std::function<bool()>;
 
-/// Reports that the item with the zero-based index `done` has started. It may be called repeatedly
-/// for one item, but never concurrently. Return false to cancel and discard the partial result.
+/// A progress callback of a long operation. `done` is the number of items finished so far, and the
+/// same number may be reported repeatedly. Calls are never concurrent. Return false to cancel the
+/// operation and discard its partial result.
 using Progress = std::function<bool(int done)>;
 
 } // namespace das

@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-/// Returns whether `c` is printable ASCII. This is the fast path for large outputs.
+/// Returns whether `c` is printable ASCII, which lets callers skip the slower Unicode checks.
 constexpr bool isPrintableAscii(QChar c)
 {
     return c >= u' ' && c <= u'~';
@@ -54,23 +54,25 @@ QString sanitizedLines(QString text)
 QByteArray sanitizedJson(const QByteArray &json)
 {
     const QString text = QString::fromUtf8(json);
-    QString plain;
-    plain.reserve(text.size());
+    QString escapedJson;
+    escapedJson.reserve(text.size());
     for (const QChar c : text) {
-        if (changesDisplay(c) && c != u'\n') // newlines in strings are already escaped
-            plain += u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QChar(u'0'));
+        // Keep raw newlines: they only format the JSON, as those in strings are already escaped.
+        if (changesDisplay(c) && c != u'\n')
+            escapedJson += u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QChar(u'0'));
         else
-            plain += c;
+            escapedJson += c;
     }
-    return plain.toUtf8();
+    return escapedJson.toUtf8();
 }
 
 QString joinFirstNames(const QStringList &names, qsizetype maxCount)
 {
-    const QString first = names.mid(0, maxCount).join(u", "_s);
+    const QString listedNames = names.mid(0, maxCount).join(u", "_s);
     return names.size() <= maxCount
-               ? first
-               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - maxCount));
+               ? listedNames
+               : Text::tr("%1 and %2 more")
+                     .arg(listedNames, QString::number(names.size() - maxCount));
 }
 
 } // namespace das

@@ -10,14 +10,16 @@ namespace das {
 /// line or paragraph separator, or a bidirectional formatting character.
 bool changesDisplay(QChar c);
 
-/// Returns `text` with a space in place of each changesDisplay() character except tabs.
+/// Returns `text` as a single line: line breaks, control characters other than tabs, and
+/// bidirectional formatting characters are replaced with spaces.
 QString oneLine(QString text);
 
-/// Returns `text` with U+FFFD in place of each changesDisplay() character except tabs and line
-/// endings, so that it is safe to print to a terminal.
+/// Makes `text` safe to print to a terminal by replacing control and bidirectional formatting
+/// characters with U+FFFD. Tabs and line endings are kept.
 QString sanitizedLines(QString text);
 
-/// Returns equivalent JSON in which each changesDisplay() character in a string is escaped.
+/// Returns equivalent JSON that is safe to print to a terminal: control and bidirectional
+/// formatting characters in strings are written as Unicode escape sequences.
 QByteArray sanitizedJson(const QByteArray &json);
 
 /// Joins at most `maxCount` names and counts the rest, as in "a, b, c and 4 more".

@@ -30,20 +30,21 @@ constexpr mode_t kModeBits = 07777;
 /// Owns a file descriptor and closes it on destruction.
 class Descriptor {
 public:
-    explicit Descriptor(int number) : m_number(number) {}
+    explicit Descriptor(int descriptor) : m_descriptor(descriptor) {}
     ~Descriptor()
     {
-        if (m_number >= 0)
-            ::close(m_number);
+        if (m_descriptor >= 0)
+            ::close(m_descriptor);
     }
     Q_DISABLE_COPY_MOVE(Descriptor)
 
-    operator int() const { return m_number; }
-    /// Returns false on failure. A network file system may report a full disk only on close().
-    bool close() { return ::close(std::exchange(m_number, -1)) == 0; }
+    operator int() const { return m_descriptor; }
+    /// Closes the file and returns false on failure. Check the result after writing, because a
+    /// network file system may report a full disk only at this point.
+    bool close() { return ::close(std::exchange(m_descriptor, -1)) == 0; }
 
 private:
-    int m_number;
+    int m_descriptor;
 };
 
 std::string nativePath(const QString &path)
@@ -51,12 +52,12 @@ std::string nativePath(const QString &path)
     return QFile::encodeName(path).toStdString();
 }
 
-QString readFailure()
+QString cannotReadText()
 {
     return Text::tr("cannot be read");
 }
 
-QString writeFailure()
+QString cannotWriteText()
 {
     return Text::tr("cannot be written");
 }
@@ -88,54 +89,54 @@ void copyAttributes(int from, int to, mode_t mode)
 /// change the owner is not an error.
 Result<> setOwner(int file, const QString &path, const struct stat &reference)
 {
-    struct stat current {};
-    if (::fstat(file, &current) != 0)
-        return systemFailure(writeFailure(), path, errno);
-    if ((current.st_uid == reference.st_uid && current.st_gid == reference.st_gid) ||
+    struct stat currentStatus {};
+    if (::fstat(file, &currentStatus) != 0)
+        return systemFailure(cannotWriteText(), path, errno);
+    if ((currentStatus.st_uid == reference.st_uid && currentStatus.st_gid == reference.st_gid) ||
         ::fchown(file, reference.st_uid, reference.st_gid) == 0 || errno == EPERM)
         return {};
-    return systemFailure(writeFailure(), path, errno);
+    return systemFailure(cannotWriteText(), path, errno);
 }
 
 Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
 {
-    qsizetype written = 0;
-    while (written < bytes.size()) {
+    qsizetype bytesWritten = 0;
+    while (bytesWritten < bytes.size()) {
         const ssize_t count =
-            ::write(file, bytes.constData() + written, size_t(bytes.size() - written));
+            ::write(file, bytes.constData() + bytesWritten, size_t(bytes.size() - bytesWritten));
         if (count < 0 && errno != EINTR)
-            return systemFailure(writeFailure(), path, errno);
-        written += std::max<ssize_t>(count, 0);
+            return systemFailure(cannotWriteText(), path, errno);
+        bytesWritten += std::max<ssize_t>(count, 0);
     }
     return {};
 }
 
-/// Creates the file `to` with `bytes`, and with the owner and extended attributes of the open file
-/// `from`, whose status is `reference`.
+/// Creates the file `to` with the content `bytes`. Its owner is taken from `reference`, the
+/// fstat() result of the open file `from`, and its extended attributes are copied from `from`.
 Result<> createFileFrom(const Descriptor &from, const struct stat &reference, mode_t mode,
                         const QString &to, const QByteArray &bytes, bool copiesTimes)
 {
     Descriptor file(
         ::open(nativePath(to).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
     if (file < 0)
-        return systemFailure(writeFailure(), to, errno);
-    if (const Result<> written = writeAll(file, to, bytes); !written)
-        return written;
-    if (const Result<> owned = setOwner(file, to, reference); !owned)
-        return owned;
+        return systemFailure(cannotWriteText(), to, errno);
+    if (const Result<> writeResult = writeAll(file, to, bytes); !writeResult)
+        return writeResult;
+    if (const Result<> ownerResult = setOwner(file, to, reference); !ownerResult)
+        return ownerResult;
     copyAttributes(from, file, mode);
     const std::array times{reference.st_atim, reference.st_mtim};
     if (::fchmod(file, mode & kModeBits) != 0 ||
         (copiesTimes && ::futimens(file, times.data()) != 0) || !file.close())
-        return systemFailure(writeFailure(), to, errno);
+        return systemFailure(cannotWriteText(), to, errno);
     return {};
 }
 
 } // namespace
 
-tl::unexpected<Error> systemFailure(const QString &what, const QString &path, int error)
+tl::unexpected<Error> systemFailure(const QString &messagePrefix, const QString &path, int error)
 {
-    return fail(what + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
+    return fail(messagePrefix + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
 }
 
 Result<std::optional<struct stat>> statusOf(const QString &path)
@@ -145,19 +146,19 @@ Result<std::optional<struct stat>> statusOf(const QString &path)
         return status;
     if (errno == ENOENT || errno == ENOTDIR)
         return std::nullopt;
-    return systemFailure(readFailure(), path, errno);
+    return systemFailure(cannotReadText(), path, errno);
 }
 
 Result<QString> realPathOf(const QString &path)
 {
-    const std::unique_ptr<char, decltype(&std::free)> real(
+    const std::unique_ptr<char, decltype(&std::free)> resolvedPath(
         ::realpath(nativePath(path).c_str(), nullptr), &std::free);
-    if (real)
-        return QFile::decodeName(real.get());
+    if (resolvedPath)
+        return QFile::decodeName(resolvedPath.get());
     const int error = errno;
     const QFileInfo info(path);
     if (error != ENOENT || info.isSymLink() || info.path() == path)
-        return systemFailure(readFailure(), path, error);
+        return systemFailure(cannotReadText(), path, error);
     const Result<QString> folder = realPathOf(info.path());
     if (!folder)
         return folder;
@@ -169,10 +170,10 @@ Result<> copyFile(const QString &from, const QString &to)
     const Descriptor source(::open(nativePath(from).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
-        return systemFailure(readFailure(), from, errno);
+        return systemFailure(cannotReadText(), from, errno);
     QFile file;
     if (!file.open(source, QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return fail(readFailure(), from);
+        return fail(cannotReadText(), from);
     const QByteArray bytes = file.readAll();
     if (bytes.size() != status.st_size)
         return fail(Text::tr("was changed while it was read; try again"), from);
@@ -185,7 +186,7 @@ Result<> writeFileLike(const QString &reference, int mode, const QString &to,
     const Descriptor source(::open(nativePath(reference).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
-        return systemFailure(readFailure(), reference, errno);
+        return systemFailure(cannotReadText(), reference, errno);
     return createFileFrom(source, status, mode_t(mode), to, bytes, false);
 }
 
@@ -194,20 +195,21 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
     if (folder == root || QFileInfo(folder).isDir())
         return {};
     const QString parent = QFileInfo(folder).path();
-    if (const Result<> made = makeFolders(parent, root, mode); !made)
-        return made;
-    struct stat owner {};
-    if (::stat(nativePath(root).c_str(), &owner) != 0)
-        return systemFailure(readFailure(), root, errno);
+    if (const Result<> parentResult = makeFolders(parent, root, mode); !parentResult)
+        return parentResult;
+    struct stat rootStatus {};
+    if (::stat(nativePath(root).c_str(), &rootStatus) != 0)
+        return systemFailure(cannotReadText(), root, errno);
     if (::mkdir(nativePath(folder).c_str(), 0700) != 0)
-        return systemFailure(writeFailure(), folder, errno);
-    const Descriptor made(::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (made < 0)
-        return systemFailure(writeFailure(), folder, errno);
-    if (const Result<> owned = setOwner(made, folder, owner); !owned)
-        return owned;
-    if (::fchmod(made, mode_t(mode)) != 0)
-        return systemFailure(writeFailure(), folder, errno);
+        return systemFailure(cannotWriteText(), folder, errno);
+    const Descriptor newFolder(
+        ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (newFolder < 0)
+        return systemFailure(cannotWriteText(), folder, errno);
+    if (const Result<> ownerResult = setOwner(newFolder, folder, rootStatus); !ownerResult)
+        return ownerResult;
+    if (::fchmod(newFolder, mode_t(mode)) != 0)
+        return systemFailure(cannotWriteText(), folder, errno);
     return {};
 }
 
@@ -227,30 +229,32 @@ Result<> removeFile(const QString &path)
 
 Result<> syncFileSystems(const QStringList &folders)
 {
-    QSet<dev_t> synced;
+    QSet<dev_t> syncedDevices;
     for (const QString &folder : folders) {
         struct stat status {};
-        if (::stat(nativePath(folder).c_str(), &status) != 0 || synced.contains(status.st_dev))
+        if (::stat(nativePath(folder).c_str(), &status) != 0 ||
+            syncedDevices.contains(status.st_dev))
             continue;
-        synced.insert(status.st_dev);
-        const Descriptor opened(
+        syncedDevices.insert(status.st_dev);
+        const Descriptor folderDescriptor(
             ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-        if (opened < 0 || ::syncfs(opened) != 0)
-            return systemFailure(writeFailure(), folder, errno);
+        if (folderDescriptor < 0 || ::syncfs(folderDescriptor) != 0)
+            return systemFailure(cannotWriteText(), folder, errno);
     }
     return {};
 }
 
 FolderLock::FolderLock(const QString &folder)
-    : m_folder(::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
-      m_isHeld(m_folder >= 0 && ::flock(m_folder, LOCK_EX | LOCK_NB) == 0)
+    : m_folderDescriptor(
+          ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
+      m_isHeld(m_folderDescriptor >= 0 && ::flock(m_folderDescriptor, LOCK_EX | LOCK_NB) == 0)
 {
 }
 
 FolderLock::~FolderLock()
 {
-    if (m_folder >= 0)
-        ::close(m_folder);
+    if (m_folderDescriptor >= 0)
+        ::close(m_folderDescriptor);
 }
 
 } // namespace das

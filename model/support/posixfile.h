@@ -18,8 +18,8 @@
 namespace das {
 
 /// Returns the error for a system call on `path` that failed with the errno value `error`. The
-/// message starts with `what`, such as "cannot be written".
-tl::unexpected<Error> systemFailure(const QString &what, const QString &path, int error);
+/// message starts with `messagePrefix`, such as "cannot be written".
+tl::unexpected<Error> systemFailure(const QString &messagePrefix, const QString &path, int error);
 
 /// Returns the result of lstat(), or std::nullopt if the file does not exist.
 Result<std::optional<struct stat>> statusOf(const QString &path);
@@ -40,7 +40,8 @@ Result<> writeFileLike(const QString &reference, int mode, const QString &to,
 /// The mode of folders that contain passwords.
 inline constexpr int kPrivateFolderMode = 0700;
 
-/// Creates `folder` and its missing parents inside the existing folder `root`, with root's owner.
+/// Creates `folder` and its missing parents inside the existing folder `root`, like `mkdir -p`.
+/// The new folders get the same owner as the folder `root`.
 Result<> makeFolders(const QString &folder, const QString &root, int mode);
 
 /// Renames `from` and atomically replaces `to` if it exists.
@@ -64,7 +65,7 @@ public:
     bool isHeld() const { return m_isHeld; }
 
 private:
-    int m_folder;
+    int m_folderDescriptor;
     bool m_isHeld;
 };
 

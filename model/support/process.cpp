@@ -12,23 +12,23 @@ using namespace Qt::StringLiterals;
 
 qint64 readServerPid(const QString &pidFile)
 {
-    constexpr qint64 kMaxNumberLength = 32;
-    const QByteArray option = "-Dcarbon.home=";
+    constexpr qint64 kMaxPidLength = 32;
+    const QByteArray homeOptionPrefix = "-Dcarbon.home=";
     QFile file(pidFile);
     if (!file.open(QIODevice::ReadOnly))
         return 0;
-    const qint64 process = file.readLine(kMaxNumberLength).trimmed().toLongLong();
-    QFile commandLine(u"/proc/%1/cmdline"_s.arg(process));
-    if (process <= 0 || !commandLine.open(QIODevice::ReadOnly))
+    const qint64 processId = file.readLine(kMaxPidLength).trimmed().toLongLong();
+    QFile commandLine(u"/proc/%1/cmdline"_s.arg(processId));
+    if (processId <= 0 || !commandLine.open(QIODevice::ReadOnly))
         return 0;
     const QString home = QFileInfo(QFileInfo(pidFile).absolutePath()).canonicalFilePath();
     const QList<QByteArray> arguments = commandLine.readAll().split('\0');
     const bool isServer = std::ranges::any_of(arguments, [&](const QByteArray &argument) {
-        return argument.startsWith(option) &&
-               QFileInfo(QFile::decodeName(argument.mid(option.size()))).canonicalFilePath() ==
-                   home;
+        return argument.startsWith(homeOptionPrefix) &&
+               QFileInfo(QFile::decodeName(argument.mid(homeOptionPrefix.size())))
+                       .canonicalFilePath() == home;
     });
-    return isServer ? process : 0;
+    return isServer ? processId : 0;
 }
 
 void waitForEnd(QProcess &process, const CancelCheck &isCancelled)

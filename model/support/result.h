@@ -7,9 +7,9 @@
 
 #include <QString>
 
-// Makes the compiler report an ignored Result, which older versions of tl::expected do not ask for.
-// To discard a Result on purpose, assign it to std::ignore and say why. Include this header
-// instead of tl/expected.hpp, because the attribute must precede the definition.
+// This forward declaration adds [[nodiscard]], which older versions of tl::expected lack, so that
+// the compiler warns about an ignored Result. It must precede the definition, so always include
+// this header instead of tl/expected.hpp. To discard a Result, assign it to std::ignore.
 namespace tl {
 template <class T, class E>
 class [[nodiscard]] expected;
@@ -27,7 +27,7 @@ struct Error {
     QString file = {};
     /// The one-based line number in `file`, or 0 if unknown.
     int line = 0;
-    /// The key of the plan setting that must be corrected, as in Issue::where, or empty.
+    /// The key of the plan setting to correct, such as "cluster/domain". Empty if there is none.
     QString where = {};
 
     /// Returns "FILE:LINE: message", omitting the parts that are not set.
@@ -43,7 +43,8 @@ using Result = tl::expected<T, Error>;
 /// Returns an error that converts to any Result.
 tl::unexpected<Error> fail(QString message, QString file = {}, int line = 0);
 
-/// Returns `error` as a failed Result and attributes it to the plan setting with the key `where`.
+/// Returns `error` as a failed Result that names the plan setting to correct. `where` is the key of
+/// that setting, such as "cluster/domain".
 inline tl::unexpected<Error> failAt(QString where, Error error)
 {
     error.where = std::move(where);
