@@ -52,11 +52,11 @@ void FakeDialogs::ask(const QString &text, const QString & /*detail*/, const QSt
     answer(yesAnswer);
 }
 
-void FakeDialogs::confirm(const QString &text, const QString &detail, const QString &yes,
-                          const QString &no, const std::function<void(bool)> &answer)
+void FakeDialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
+                          const QString &rejectText, const std::function<void(bool)> &callback)
 {
     confirmations.append(text);
-    ask(text, detail, yes, no, answer);
+    ask(text, detail, acceptText, rejectText, callback);
 }
 
 void FakeDialogs::showText(const QString &text, const QString &detail)

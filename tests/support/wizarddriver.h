@@ -29,8 +29,8 @@ public:
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;
     void ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
              const std::function<void(bool)> &answer) override;
-    void confirm(const QString &text, const QString &detail, const QString &yes, const QString &no,
-                 const std::function<void(bool)> &answer) override;
+    void confirm(const QString &text, const QString &detail, const QString &acceptText,
+                 const QString &rejectText, const std::function<void(bool)> &callback) override;
     void showText(const QString &text, const QString &detail) override;
     void showHelp(const QString &title, const QString &text,
                   const QList<FieldHelp> &fields) override;

@@ -45,8 +45,8 @@ public:
                      const QString &rejectText, const std::function<void(bool)> &callback);
     /// Asks the user to confirm an action that overwrites, discards or stops something. The default
     /// button is the one that cancels, so that neither Enter nor Escape starts the action.
-    virtual void confirm(const QString &text, const QString &detail, const QString &yes,
-                         const QString &no, const std::function<void(bool)> &answer);
+    virtual void confirm(const QString &text, const QString &detail, const QString &acceptText,
+                         const QString &rejectText, const std::function<void(bool)> &callback);
     virtual void showText(const QString &text, const QString &detail);
     /// Shows the help of a page: `text`, the help of each field, and a link to the user's guide.
     virtual void showHelp(const QString &title, const QString &text,
