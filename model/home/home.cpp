@@ -52,7 +52,7 @@ HomeValue resolveRegistryReference(PackFiles &files, const HomeValue &name, cons
 {
     for (const PackElement &candidate :
          files.xml(u"registry.xml"_s).all(u"/wso2registry/"_s + element)) {
-        if (name.isThere && candidate.value(keyPath).text == name.text)
+        if (name.exists && candidate.value(keyPath).text == name.text)
             return candidate.value(valuePath);
     }
     return {};
@@ -83,7 +83,7 @@ void readMounts(PackFiles &files, Home &home)
 void readRecordStores(PackFiles &files, const ProductTraits &traits, Home &home)
 {
     const auto readStore = [&](const QString &name, const QString &editId, bool existsInVersion) {
-        if (existsInVersion && files.value(editId).isThere)
+        if (existsInVersion && files.value(editId).exists)
             home.stores[name] = files.value(editId + u".dataSource"_s);
     };
     readStore(kEventStoreName, u"store.events.hbase"_s, true);
@@ -98,16 +98,16 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     const HomeValue localDbConfig = files.value(u"registry.own"_s);
     const HomeValue localRegistrySource = dataSourceOf(files, localDbConfig);
     home.references = {
-        {kLocalKey, localRegistrySource.isThere ? localRegistrySource : localDbConfig},
+        {kLocalKey, localRegistrySource.exists ? localRegistrySource : localDbConfig},
         {u"users"_s, files.value(u"users.dataSource"_s)},
         {u"metrics"_s, files.value(u"metrics.dataSource"_s)},
         {u"processedData"_s, files.value(u"store.processed.dataSource"_s)}};
     for (const Mount &mount : QList{home.mountAt(kGovernanceMount)} + home.mounts) {
-        if (mount.dataSource.isThere && !home.references.contains(u"registry"_s))
+        if (mount.dataSource.exists && !home.references.contains(u"registry"_s))
             home.references[u"registry"_s] = mount.dataSource;
     }
     if (const HomeValue config = home.mountAt(kConfigMount).dataSource;
-        config.isThere && config.text != home.references.value(u"registry"_s).text)
+        config.exists && config.text != home.references.value(u"registry"_s).text)
         home.references[u"configRegistry"_s] = config;
     if (recordStoreKind(files.value(u"store.events.hbase"_s).text) == "database"_L1)
         home.references[u"eventStore"_s] = home.stores.value(kEventStoreName);
@@ -157,7 +157,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
          files.xml(u"event-processor.xml"_s).all(u"/eventProcessorConfiguration/mode"_s)) {
         const QString name = mode.value(u"@name"_s).text;
         const bool isEnabled = mode.value(u"@enable"_s).text == "true"_L1;
-        if (!home.processorMode.isThere && (isEnabled || isHa(name)))
+        if (!home.processorMode.exists && (isEnabled || isHa(name)))
             home.processorMode = {isEnabled ? name : QString(), mode.place(), isEnabled};
         hasSeenHaMode |= isHa(name);
         if (isEnabled && !hasSeenHaMode && isUsableInXmlPath(name))
@@ -201,13 +201,13 @@ void recordDatasourceNames(Home &home)
 void recordRegistryNames(Home &home)
 {
     const auto isResolved = [](const Mount &mount) {
-        return mount.dataSource.isThere && isUsableInXmlPath(mount.instance.text) &&
+        return mount.dataSource.exists && isUsableInXmlPath(mount.instance.text) &&
                isUsableInXmlPath(mount.dbConfig.text);
     };
     const Mount governance = home.mountAt(kGovernanceMount);
     const Mount config = home.mountAt(kConfigMount);
     const bool hasSeparateConfigDatabase =
-        governance.dataSource.isThere && config.dataSource.text != governance.dataSource.text;
+        governance.dataSource.exists && config.dataSource.text != governance.dataSource.text;
     HomeNames &names = home.names;
     if (isResolved(governance))
         names.registry = {governance.instance.text, governance.dbConfig.text,
@@ -283,13 +283,13 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     recordDatasourceNames(home);
     recordRegistryNames(home);
     collectRecordStoreNames(home);
-    if (const HomeValue count = files.value(u"tasks.serverCount"_s); count.isThere)
+    if (const HomeValue count = files.value(u"tasks.serverCount"_s); count.exists)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.sparkMaster = u"local"_s;
     const QString offset = files.value(u"launcher.offset"_s).text;
     home.names.hasOffsetOption = offset == QString::number(offset.toInt());
-    home.names.hasSvnAlias = files.value(u"vault.sync"_s).isThere;
+    home.names.hasSvnAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
     const PackDocument &cipherTextFile =
         files.document(cipherTextPath, DocumentKind::CipherText, true);

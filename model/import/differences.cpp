@@ -27,11 +27,11 @@ QStringList nodeIdsWithValue(const QString &text, const NodeValues &nodeValues)
 bool wouldChange(const HomeValue &value, const EditOp &op, const QString &plannedValue)
 {
     if (op.verb == EditVerb::Ensure)
-        return !value.isThere;
+        return !value.exists;
     // A Set edit of a missing value does not count as a change, because the XML element that would
     // contain the value is missing too.
     return value.text.trimmed() != plannedValue.trimmed() &&
-           (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.isThere));
+           (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
 
 IssueDraft differenceIssue(const EditTemplate &place, const HomeReading &home,

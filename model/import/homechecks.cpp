@@ -112,17 +112,17 @@ void checkStores(ImportState &state, const HomeReading &home)
 void checkMount(ImportState &state, const HomeReading &home, const QString &path)
 {
     const Mount mount = home.mountAt(path);
-    if (!mount.path.isThere)
+    if (!mount.path.exists)
         return state.addIssue(
             home, home.valueFor(u"registry.mount."_s + path.section(u'/', -1)).place,
             {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
              Text::tr("It does not share that part of the registry."),
              Text::tr("Add the mount; `das-setup diff` shows it")});
-    const HomeValue brokenReference = mount.dbConfig.isThere ? mount.dbConfig : mount.instance;
-    const QString reason = mount.dbConfig.isThere
+    const HomeValue brokenReference = mount.dbConfig.exists ? mount.dbConfig : mount.instance;
+    const QString reason = mount.dbConfig.exists
                                ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
                                : Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.");
-    if (!mount.dataSource.isThere)
+    if (!mount.dataSource.exists)
         state.addIssue(
             home, brokenReference.place,
             {u"import.mount.broken"_s,
@@ -149,7 +149,7 @@ void checkMounts(ImportState &state, const HomeReading &home)
     // that has a dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
     const DataSource *source = home.findSource(&DatasourceInfo::jndiName, mount.dataSource.text);
-    if (source != nullptr && mount.cacheId.isThere && !mount.hasExpectedCacheId &&
+    if (source != nullptr && mount.cacheId.exists && !mount.hasExpectedCacheId &&
         !source->url.isEmpty() && source->userValue.alias.isEmpty() &&
         withoutUrlPassword(source->url) == source->url)
         state.addIssue(
@@ -191,7 +191,7 @@ void checkHaMode(ImportState &state)
         state.addIssue(
             *home, home->processorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
-             home->processorMode.isThere
+             home->processorMode.exists
                  ? Text::tr(
                        "The mode \"%1\" is enabled first, so each receiver publishes every event.")
                        .arg(home->processorMode.text)

@@ -50,10 +50,10 @@ bool HomeReading::ignoresSetting(const QString &editId) const
         return editId != "sync.enabled"_L1 && valueFor(u"sync.enabled"_s).text != "true"_L1;
     if (const auto enclosingValue = values.constFind(editId.section(u'.', 0, -2));
         enclosingValue != values.cend())
-        return !enclosingValue->isThere;
+        return !enclosingValue->exists;
     // Only analyzers read the Spark settings (facts: spark, settings).
     return (editId == "server.offset"_L1 && names.hasOffsetOption) ||
-           (idPrefix == "store"_L1 && !valueFor(editId).isThere) ||
+           (idPrefix == "store"_L1 && !valueFor(editId).exists) ||
            (idPrefix == "ha"_L1 && !isHaWorker) ||
            (idPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
 }

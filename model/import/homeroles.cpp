@@ -42,8 +42,7 @@ std::optional<Roles> rolesFromNodeId(const QString &id)
 bool hasSparkSettings(const HomeReading &home)
 {
     const HomeValue count = home.valueFor("spark.masterCount"_L1);
-    return home.valueFor("spark.symbolicLink"_L1).isThere ||
-           (count.isThere && count.text != "1"_L1);
+    return home.valueFor("spark.symbolicLink"_L1).exists || (count.exists && count.text != "1"_L1);
 }
 
 /// Returns true if the node is probably an event receiver. This is assumed if the event processor's

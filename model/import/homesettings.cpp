@@ -86,7 +86,7 @@ void importDerivedSettings(ImportState &state)
     const HomeValue sync = majorityValue(u"sync.enabled"_s);
     importValue(state, u"deploymentSync/kind"_s,
                 {kSyncWords[sync.text == "true"_L1 ? 0 : 1].word, sync.place});
-    if (const HomeValue store = majorityValue(u"store.events.hbase"_s); store.isThere)
+    if (const HomeValue store = majorityValue(u"store.events.hbase"_s); store.exists)
         importValue(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
     const QString target = majorityValue(u"registry.mount.config.target"_s).text;
     if (target != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())

@@ -17,7 +17,7 @@ namespace das {
 
 namespace {
 
-Result<QByteArray> verifiedBytes(const JarSource &jar, const QString &path)
+Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
 {
     Result<QByteArray> bytes = readRegularFile(path);
     if (bytes && sha256Of(*bytes) != jar.sha256)
@@ -40,7 +40,7 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
                           u"-DoutputDirectory="_s + folder.path()});
     waitForEnd(maven, isCancelled);
     if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
-        return verifiedBytes(jar, folder.filePath(jar.name));
+        return readVerifiedJar(jar, folder.filePath(jar.name));
     return fail(Text::tr("Maven failed. To see why, run: %1")
                     .arg(u"mvn dependency:get -Dartifact="_s + jar.artifact),
                 jar.name);
@@ -51,13 +51,13 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
     QList<PackSurvey> surveys = packs.homes.values();
-    const auto hasOwnSource = [&packs](const NodePlan &node) {
+    const auto needsNoProductPack = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.filesPath()) || !node.templateNodeId.isEmpty();
     };
-    if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, hasOwnSource)))
+    if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, needsNoProductPack)))
         surveys.append(*packs.source);
-    const auto isMissingFromAnyPack = [&surveys](const auto &lacks) {
-        return surveys.isEmpty() || std::ranges::any_of(surveys, lacks);
+    const auto isMissingFromAnyPack = [&surveys](const auto &lacksJar) {
+        return surveys.isEmpty() || std::ranges::any_of(surveys, lacksJar);
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
@@ -86,7 +86,7 @@ JarSource manualDownloadFor(const JarSource &jar)
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled)
 {
     QString path = jarFolder() + u'/' + jar.name;
-    if (verifiedBytes(jar, path))
+    if (readVerifiedJar(jar, path))
         return path;
     return downloadWithMaven(jar, isCancelled)
         .and_then([&path](const QByteArray &bytes) {

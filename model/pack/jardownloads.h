@@ -15,8 +15,8 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 /// the SHA-256 hash is wrong, or if `isCancelled` returns true.
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
 
-/// Returns the jar that a user without Maven should download from its web page: `jar` itself, or
-/// WSO2's SVNKit bundle if `jar` is one of kSvnKitParts.
+/// Returns the jar to download by hand if Maven is not available. This is `jar` itself, except that
+/// SVNKit and its dependencies are replaced by the single SVNKit jar that WSO2 provides.
 JarSource manualDownloadFor(const JarSource &jar);
 
 /// Adds the jar at `path` to the plan, as the driver of each matching connection that has none, or

@@ -56,7 +56,7 @@ struct JarRank {
     auto operator<=>(const JarRank &) const = default;
 };
 
-JarRank rankOf(const JarSurvey &jar)
+JarRank preferenceRank(const JarSurvey &jar)
 {
     return {.kind = jar.kind,
             .isNewConnectorJ = jar.kind == JarKind::ConnectorJ && !jar.isOldConnectorJ(),
@@ -78,25 +78,26 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
             folders.append(home + u'/' + QLatin1StringView(folder));
     }
     QStringList paths;
-    const auto add = [&paths](const QString &path) {
+    const auto addIfUsable = [&paths](const QString &path) {
         const JarSurvey jar = surveyJarName(path);
         const DatabaseType *type = databaseTypeOfJar(jar.name());
-        // These jars count only in the recommended version, as others may need a newer Java.
-        const bool isRecommended =
-            (type != nullptr && jar.name() == type->download.name) ||
-            std::ranges::find(kSvnKitParts, jar.name(), &JarSource::name) != kSvnKitParts.end();
+        // A jar that JarKind does not cover is accepted only in the exact version that DAS Setup
+        // would download, because other versions may need a newer Java.
+        const bool isRecommended = (type != nullptr && jar.name() == type->download.name) ||
+                                   std::ranges::find(kSvnKitMavenJars, jar.name(),
+                                                     &JarSource::name) != kSvnKitMavenJars.end();
         if ((jar.kind != JarKind::Other || isRecommended) && !paths.contains(path))
             paths.append(path);
     };
     for (const QString &folder : std::as_const(folders)) {
         for (const QFileInfo &file : QDir(folder).entryInfoList({u"*.jar"_s}, QDir::Files))
-            add(file.absoluteFilePath());
+            addIfUsable(file.absoluteFilePath());
     }
     for (const char *group : {"mysql", "com/mysql", "com/trilead"}) {
         QDirIterator files(QDir::homePath() + u"/.m2/repository/"_s + QLatin1StringView(group),
                            {u"*.jar"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext())
-            add(files.next());
+            addIfUsable(files.next());
     }
     return paths;
 }
@@ -111,7 +112,7 @@ QList<JarSource> missingSvnJars(const QStringList &jars)
     };
     QList<JarSource> missing;
     if (std::ranges::none_of(jars, isSvnKitBundle))
-        missing = {kSvnKitParts.begin(), kSvnKitParts.end()};
+        missing = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
     missing.removeIf([&](const JarSource &part) {
         return std::ranges::find(jars, withoutVersion(part.name), withoutVersion) != jars.end();
     });
@@ -196,8 +197,9 @@ JarSurveys surveyJars(const JarSearchPaths &searchPaths)
             surveys.discovered.append(jar);
     }
     std::ranges::stable_sort(surveys.discovered, [](const JarSurvey &left, const JarSurvey &right) {
-        return rankOf(left) == rankOf(right) ? right.version < left.version
-                                             : rankOf(left) < rankOf(right);
+        return preferenceRank(left) == preferenceRank(right)
+                   ? right.version < left.version
+                   : preferenceRank(left) < preferenceRank(right);
     });
     return surveys;
 }

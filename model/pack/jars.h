@@ -30,7 +30,7 @@ inline constexpr JarSource kSvnKit{
     {},
     "https://product-dist.wso2.com/tools/svnkit-all-1.8.7.wso2v1.jar"_L1};
 /// The Maven artifacts that together can replace WSO2's SVNKit bundle.
-inline constexpr std::array kSvnKitParts{
+inline constexpr std::array kSvnKitMavenJars{
     JarSource{"svnkit-1.8.9.jar"_L1,
               "org.tmatesoft.svnkit:svnkit:1.8.9"_L1,
               "2149b9ca91ecac53b130de15c537cc9480b35d6663fab17a77d1273c5738b35b"_L1,
@@ -113,7 +113,7 @@ QStringList jarsOf(const ClusterPlan &plan);
 struct JarSearchPaths {
     /// Maps each jar path in the plan to the resolved path on this computer.
     QMap<QString, QString> inPlan;
-    /// The path of the product pack. Its parent folder is searched.
+    /// The path of the product pack. The folder that contains it is searched for jars.
     QString source;
     /// The installation folders whose library folders are searched.
     QStringList homes;

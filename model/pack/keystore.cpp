@@ -91,29 +91,31 @@ std::optional<ServerCertificate> readCertificate(QByteArrayView der)
 
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, const QString &alias)
 {
-    constexpr quint32 kMagic = 0xFEEDFEED;
-    constexpr quint32 kPrivateKey = 1;
+    constexpr quint32 kJksMagicNumber = 0xFEEDFEED;
+    constexpr quint32 kPrivateKeyTag = 1;
     BinaryReader reader(keystore);
-    if (reader.readNumber<quint32>() != kMagic)
+    if (reader.readNumber<quint32>() != kJksMagicNumber)
         return std::nullopt;
     const auto version = reader.readNumber<quint32>();
-    const auto text = [&reader] { return reader.take(reader.readNumber<quint16>()); };
-    for (auto entries = reader.readNumber<quint32>(); entries > 0 && !reader.isAtEnd(); --entries) {
-        const bool isKey = reader.readNumber<quint32>() == kPrivateKey;
-        const bool isWanted =
-            isKey && QString::fromUtf8(text()).compare(alias, Qt::CaseInsensitive) == 0;
+    const auto readString = [&reader] { return reader.take(reader.readNumber<quint16>()); };
+    for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0 && !reader.isAtEnd();
+         --entriesLeft) {
+        const bool isKey = reader.readNumber<quint32>() == kPrivateKeyTag;
+        const bool isRequestedKey =
+            isKey && QString::fromUtf8(readString()).compare(alias, Qt::CaseInsensitive) == 0;
         if (!isKey)
-            text();
+            readString();
         reader.readNumber<quint64>(); // Skip the creation time.
         if (isKey)
             reader.take(reader.readNumber<quint32>());
-        for (quint32 chain = isKey ? reader.readNumber<quint32>() : 1;
-             chain > 0 && !reader.isAtEnd(); --chain) {
+        for (quint32 certificatesLeft = isKey ? reader.readNumber<quint32>() : 1;
+             certificatesLeft > 0 && !reader.isAtEnd(); --certificatesLeft) {
             if (version > 1)
-                text(); // Skip the certificate type.
+                readString(); // Skip the certificate type.
             const QByteArrayView certificate = reader.take(reader.readNumber<quint32>());
-            if (isWanted)
-                return readCertificate(certificate); // A chain starts with the server certificate.
+            // The first certificate of a chain is the server's own, so the rest is not needed.
+            if (isRequestedKey)
+                return readCertificate(certificate);
         }
     }
     return std::nullopt;

@@ -17,15 +17,15 @@ Result<PackDocument> readDocument(const PackSource &pack, const QString &path, D
     return decodeDocument(kind, (*file)->bytes, name).and_then([&](const SourceText &source) {
         const Result<XmlIndex> index =
             kind == DocumentKind::Xml ? XmlIndex::build(source) : XmlIndex();
-        return index.map([&](const XmlIndex &built) {
-            return PackDocument{name, source, built, LineTable(source.text())};
+        return index.map([&](const XmlIndex &xmlIndex) {
+            return PackDocument{name, source, xmlIndex, LineTable(source.text())};
         });
     });
 }
 
 /// Returns the value of the property `key`. If the key is repeated, the last line wins
 /// (facts: files, repeated elements).
-HomeValue propertyIn(const PackDocument &document, const QString &key)
+HomeValue findPropertyValue(const PackDocument &document, const QString &key)
 {
     HomeValue value{.place = {document.file, 0}};
     for (const Property &entry : propertiesOf(document.source)) {
@@ -35,7 +35,7 @@ HomeValue propertyIn(const PackDocument &document, const QString &key)
     return value;
 }
 
-HomeValue valueInScript(const PackDocument &document, const EditOp &op)
+HomeValue findShellScriptValue(const PackDocument &document, const EditOp &op)
 {
     const qsizetype offset = document.source.text().lastIndexOf(op.location);
     if (offset < 0)
@@ -92,9 +92,9 @@ HomeValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
     const PackDocument &file = document(setting.path, setting.kind, setting.isOptional);
     const QString location = fillPlaceholders(setting.op.location, facts);
     HomeValue value = setting.kind == DocumentKind::Xml     ? PackElement{&file}.value(location)
-                      : setting.kind == DocumentKind::Shell ? valueInScript(file, setting.op)
-                                                            : propertyIn(file, location);
-    if (!value.isThere)
+                      : setting.kind == DocumentKind::Shell ? findShellScriptValue(file, setting.op)
+                                                            : findPropertyValue(file, location);
+    if (!value.exists)
         value.text = setting.op.defaultValue.value_or(QString());
     if (setting.isTrimmed)
         value.text = value.text.trimmed();
@@ -145,10 +145,11 @@ QStringList PackFiles::editedFiles()
             continue;
         const HomeValue found = value(setting, facts);
         const QString text = found.text.trimmed();
-        const QString stock = fillPlaceholders(*setting.stockValue, facts);
-        const bool isStock =
-            stock.endsWith(u'*') ? text.startsWith(stock.chopped(1)) : text == stock;
-        if (found.isThere && (!found.alias.isEmpty() || !(text.isEmpty() || isStock)))
+        const QString originalValue = fillPlaceholders(*setting.stockValue, facts);
+        const bool isStock = originalValue.endsWith(u'*')
+                                 ? text.startsWith(originalValue.chopped(1))
+                                 : text == originalValue;
+        if (found.exists && (!found.alias.isEmpty() || !(text.isEmpty() || isStock)))
             paths.append(setting.path);
     }
     return paths;

@@ -16,7 +16,7 @@ struct HomeValue {
     /// The file and line of the value or, if it is missing, of the place where it is expected.
     Place place = {};
     /// True if the file contains the setting. Otherwise `text` is the product's default value.
-    bool isThere = false;
+    bool exists = false;
     /// The Secure Vault alias of the value. If set, `text` is empty (facts: vault, secure vault).
     QString alias = {};
 };
@@ -51,10 +51,11 @@ public:
     {
     }
 
-    /// Returns the current value of a profile setting. `facts` fill the placeholders in its
-    /// location.
+    /// Returns the current value of a setting that the product profile describes. `facts` holds the
+    /// template variables that fill the placeholders in the setting's XML path or property key.
     HomeValue value(const EditTemplate &setting, const Facts &facts = {});
-    /// Returns the value of the profile setting `id`, or an empty value if the ID is unknown.
+    /// Returns the current value of the setting that the product profile calls `id`, such as
+    /// "mail.host". Returns an empty value if the ID is unknown.
     HomeValue value(const QString &id);
     /// Returns the XML document `file`, whose path is relative to the configuration folder.
     PackElement xml(const QString &file);

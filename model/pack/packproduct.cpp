@@ -14,16 +14,17 @@ namespace das {
 namespace {
 
 const QString kVersionFile = u"bin/version.txt"_s;
-constexpr auto kIntegrator = "WSO2 Enterprise Integrator"_L1;
+constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
-/// A product whose analytics is based on WSO2 Stream Processor from a given version on.
+/// A WSO2 product that is unsupported from `firstVersion` on, because it then uses WSO2 Stream
+/// Processor instead of DAS for analytics.
 struct StreamProcessorProduct {
     QLatin1StringView name;
     QVersionNumber firstVersion;
 };
 
 const StreamProcessorProduct kStreamProcessorProducts[] = {
-    {kIntegrator, {6, 4}},
+    {kEnterpriseIntegratorName, {6, 4}},
     {"WSO2 API Manager Analytics"_L1, {2, 6}},
     {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
 
@@ -35,7 +36,7 @@ QString supportedProducts()
     return titles.join(u", "_s);
 }
 
-QVersionNumber versionIn(const QString &versionLine)
+QVersionNumber parseProductVersion(const QString &versionLine)
 {
     const qsizetype last = versionLine.lastIndexOf(u' ') + 1;
     const QStringView word = QStringView(versionLine).mid(last);
@@ -47,7 +48,8 @@ QVersionNumber versionIn(const QString &versionLine)
 QString unsupportedReason(const QString &versionLine)
 {
     for (const StreamProcessorProduct &product : kStreamProcessorProducts) {
-        if (versionLine.startsWith(product.name) && versionIn(versionLine) >= product.firstVersion)
+        if (versionLine.startsWith(product.name) &&
+            parseProductVersion(versionLine) >= product.firstVersion)
             return Text::tr(
                        "%1 is not supported: from version %2 on, it is based on Stream Processor")
                 .arg(versionLine, product.firstVersion.toString());
@@ -68,8 +70,8 @@ QString unsupportedReason(const QString &versionLine)
     return Text::tr("\"%1\" does not contain Data Analytics Server").arg(versionLine);
 }
 
-/// Returns whether `versionLine` names a release. It does not in EI 6.0.0, which shipped with
-/// "${product.name} v${product.version}", or in IS Analytics 5.3.0, which has "v5.3.0-SNAPSHOT".
+/// Returns whether the line from bin/version.txt contains a usable release number. Some releases
+/// have an unexpanded "${product.version}" (EI 6.0.0) or "-SNAPSHOT" (IS Analytics 5.3.0) instead.
 bool hasReleaseVersion(const QString &versionLine)
 {
     return !versionLine.contains("${"_L1) && !versionLine.contains("SNAPSHOT"_L1);
@@ -97,11 +99,11 @@ QString kernelVersion(const PackSource &pack)
     const auto line = pack.read(u"bin/wso2carbon-version.txt"_s);
     if (!version.isEmpty() || !line || !*line)
         return version;
-    return versionIn(QString::fromUtf8((*line)->bytes.trimmed())).toString();
+    return parseProductVersion(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// Returns the profiles that match a pack by kernel version and product name. The name may be in
-/// carbon.xml or in `versionLine`, because administrators rename the server in carbon.xml.
+/// Returns the product profiles that have the pack's Carbon kernel version and product name. The
+/// name is looked for in both carbon.xml and `versionLine`, as administrators may edit carbon.xml.
 QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QString &versionLine)
 {
     const QString kernel = kernelVersion(pack);
@@ -135,15 +137,15 @@ const ProductProfile *findProfile(const QString &versionLine, const QString &pre
 const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candidates,
                                     const QString &preferredId, const QString &packPath)
 {
-    const auto chosen = std::ranges::find(candidates, preferredId, &ProductProfile::id);
-    if (chosen != candidates.end())
-        return *chosen;
-    const auto named =
+    const auto preferredCandidate = std::ranges::find(candidates, preferredId, &ProductProfile::id);
+    if (preferredCandidate != candidates.end())
+        return *preferredCandidate;
+    const auto candidateNamedInPath =
         std::ranges::find_if(candidates, [&packPath](const ProductProfile *candidate) {
             return packPath.contains(candidate->id);
         });
-    if (named != candidates.end())
-        return *named;
+    if (candidateNamedInPath != candidates.end())
+        return *candidateNamedInPath;
     return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
@@ -153,9 +155,9 @@ Result<bool> packContains(const PackSource &pack, const QString &path)
         [](const std::optional<PackFile> &file) { return file.has_value(); });
 }
 
-/// Returns a message if the pack lacks the analytics server, and an empty string otherwise. The
-/// version line is no proof, because an integrator-only pack of Enterprise Integrator and the
-/// subfolder wso2/analytics have the same one (facts: versions, folders).
+/// Returns an error message if the pack lacks the analytics server, and an empty string otherwise.
+/// bin/version.txt cannot decide this: it is identical in Enterprise Integrator packs with and
+/// without analytics, and in their wso2/analytics subfolder (facts: versions, folders).
 Result<QString> missingServerReason(const PackSource &pack, const ProductProfile &profile)
 {
     const QString carbonXml = profile.configuration + u"/carbon.xml"_s;
@@ -164,7 +166,7 @@ Result<QString> missingServerReason(const PackSource &pack, const ProductProfile
         return tl::unexpected(hasCarbonXml.error());
     if (*hasCarbonXml)
         return QString();
-    if (!profile.versionLine.startsWith(kIntegrator))
+    if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
     const Result<bool> isAnalytics = packContains(pack, u"conf/analytics/analytics-config.xml"_s);
@@ -186,12 +188,13 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
     if (!*file)
         return fail(Text::tr("is missing: choose the folder that contains bin"),
                     pack.describe(kVersionFile));
-    constexpr qsizetype kMaxLineLength = 200; // The line is quoted in error messages.
+    // Limit the length of the version line, because error messages quote it.
+    constexpr qsizetype kMaxLineLength = 200;
     const QByteArray start = (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxLineLength));
     const QByteArray firstLine = start.first((start + '\n').indexOf('\n'));
     RecognisedPack recognised{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
 
-    const auto refuse = [&](const QString &cause) {
+    const auto unsupportedResult = [&](const QString &cause) {
         recognised.cause = cause;
         recognised.reason = Text::tr("%1. Supported are: %2.").arg(cause, supportedProducts());
         return recognised;
@@ -205,17 +208,17 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
         for (const ProductProfile *candidate : candidates)
             recognised.candidates.append(candidate->id);
         if (!candidates.isEmpty())
-            return refuse(Text::tr("the version of this pack is unknown; it may be %1")
-                              .arg(recognised.candidates.join(u", "_s)));
+            return unsupportedResult(Text::tr("the version of this pack is unknown; it may be %1")
+                                         .arg(recognised.candidates.join(u", "_s)));
     }
     const ProductProfile *found = findProfile(recognised.versionLine, preferredId);
     if (found == nullptr)
-        return refuse(unsupportedReason(recognised.versionLine));
+        return unsupportedResult(unsupportedReason(recognised.versionLine));
     const Result<QString> missingReason = missingServerReason(pack, *found);
     if (!missingReason)
         return tl::unexpected(missingReason.error());
     if (!missingReason->isEmpty())
-        return refuse(*missingReason);
+        return unsupportedResult(*missingReason);
     recognised.profile = found;
     return recognised;
 }

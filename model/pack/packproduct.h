@@ -17,15 +17,15 @@ struct RecognisedPack {
     QStringList candidates;
     /// A short message that explains why `profile` is nullptr.
     QString cause;
-    /// The message in `cause`, followed by the list of supported products.
+    /// The full error message for an unsupported pack: `cause` and the list of supported products.
     QString reason;
 };
 
 /// Detects the product and version from bin/version.txt. Fails if that file is missing or a needed
 /// file cannot be read. An unsupported product is not a failure.
 ///
-/// If the file contains build placeholders or "SNAPSHOT", the kernel version, the name in
-/// carbon.xml and the folder name decide. Among several matches, the profile `preferredId` wins.
+/// If the file has no usable release number, the product is identified by the Carbon kernel
+/// version, carbon.xml and the folder name. Among several matches, the profile `preferredId` wins.
 Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &preferredId = {});
 
 } // namespace das

@@ -6,13 +6,13 @@ namespace das {
 
 bool PackReads::setPack(const PackSource &pack)
 {
-    const bool isSame = m_pack != nullptr && matchesCache(pack);
-    m_pack = &pack;
-    if (!isSame) {
+    const bool isCacheValid = m_underlyingPack != nullptr && matchesCache(pack);
+    m_underlyingPack = &pack;
+    if (!isCacheValid) {
         m_files.clear();
         m_fileNames.clear();
     }
-    return isSame;
+    return isCacheValid;
 }
 
 bool PackReads::matchesCache(const PackSource &pack) const
@@ -31,14 +31,14 @@ bool PackReads::matchesCache(const PackSource &pack) const
 Result<std::optional<PackFile>> PackReads::read(const QString &path) const
 {
     if (!m_files.contains(path))
-        m_files.insert(path, m_pack->read(path));
+        m_files.insert(path, m_underlyingPack->read(path));
     return m_files[path];
 }
 
 QStringList PackReads::fileNames(const QString &folder) const
 {
     if (!m_fileNames.contains(folder))
-        m_fileNames.insert(folder, m_pack->fileNames(folder));
+        m_fileNames.insert(folder, m_underlyingPack->fileNames(folder));
     return m_fileNames[folder];
 }
 

@@ -10,19 +10,22 @@ namespace das {
 /// product pack are usually identical, so results computed for one can be reused for the next.
 class PackReads final : public PackSource {
 public:
-    /// Switches to `pack`, which must outlive its use here. Returns true if everything read so far
-    /// is identical in `pack`. Otherwise clears the cache and returns false.
+    /// Makes `pack` the underlying source; it must outlive its use here. Returns true if all cached
+    /// files and listings are identical in `pack`. Otherwise clears the cache and returns false.
     bool setPack(const PackSource &pack);
-    const PackSource &pack() const { return *m_pack; }
+    const PackSource &pack() const { return *m_underlyingPack; }
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override;
-    QString describe(const QString &path) const override { return m_pack->describe(path); }
+    QString describe(const QString &path) const override
+    {
+        return m_underlyingPack->describe(path);
+    }
 
 private:
     bool matchesCache(const PackSource &pack) const;
 
-    const PackSource *m_pack = nullptr;
+    const PackSource *m_underlyingPack = nullptr;
     mutable QHash<QString, Result<std::optional<PackFile>>> m_files;
     mutable QHash<QString, QStringList> m_fileNames; ///< File names, keyed by folder.
 };

@@ -28,7 +28,7 @@ namespace {
 
 const QString kSamplePackRoot = u":/das/samplepack/wso2das-3.0.0/"_s;
 
-QStringList namesIn(const QDir &folder)
+QStringList listFileNames(const QDir &folder)
 {
     return folder.entryList(QDir::Files | QDir::Hidden | QDir::NoDotAndDotDot, QDir::Name);
 }
@@ -44,7 +44,7 @@ public:
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override
     {
-        return namesIn(QDir(describe(folder)));
+        return listFileNames(QDir(describe(folder)));
     }
     QString describe(const QString &path) const override { return m_root + u'/' + path; }
 
@@ -95,7 +95,7 @@ public:
     }
     QStringList fileNames(const QString &folder) const override
     {
-        return namesIn(QDir(kSamplePackRoot + folder));
+        return listFileNames(QDir(kSamplePackRoot + folder));
     }
     QString describe(const QString &path) const override
     {

@@ -23,14 +23,14 @@ bool containsFile(const PackSource &pack, const QString &path)
 }
 
 /// Returns the content of a file, or std::nullopt if it is missing or unreadable.
-std::optional<QByteArray> bytesOf(const PackSource &pack, const QString &path)
+std::optional<QByteArray> readPackFile(const PackSource &pack, const QString &path)
 {
     const Result<std::optional<PackFile>> file = pack.read(path);
     return file && file->has_value() ? std::optional((*file)->bytes) : std::nullopt;
 }
 
-/// Returns the path of `name` in the parent of the launcher's bin folder, such as
-/// "wso2/analytics/wso2carbon.pid".
+/// Returns the path of `name` in the analytics server's own folder, relative to the pack's root.
+/// In Enterprise Integrator, for example, "wso2carbon.pid" gives "wso2/analytics/wso2carbon.pid".
 QString pathInServerFolder(const ProductProfile &profile, const QString &name)
 {
     const QString folder = profile.launcher.section(u'/', 0, -3);
@@ -53,22 +53,23 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
                                                         const ProductProfile &profile)
 {
     QStringList names = files.dataSourceFiles();
-    // Read the profile's own files first, so that duplicates are attributed to the other files.
+    // Read the product's standard files first, so that a duplicate datasource is reported in the
+    // file that someone added, such as a backup copy.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
         return std::ranges::count(profile.files, profile.configuration + u'/' + name,
                                   &FileTemplate::path) > 0;
     });
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
-    QSet<QString> defined;
+    QSet<QString> seenDatasourceNames;
     for (const QString &name : std::as_const(names)) {
         const PackElement file = files.xml(name);
         QStringList repeated;
         for (const PackElement &datasource :
              file.all(u"/datasources-configuration/datasources/datasource"_s)) {
             const QString source = datasource.value(u"/name"_s).text.trimmed();
-            if (defined.contains(source) && !repeated.contains(source))
+            if (seenDatasourceNames.contains(source) && !repeated.contains(source))
                 repeated.append(source);
-            defined.insert(source);
+            seenDatasourceNames.insert(source);
         }
         if (file.document->index.elements().isEmpty() || !repeated.isEmpty())
             invalidDatasourceFiles.append({name.section(u'/', -1), repeated});
@@ -81,18 +82,18 @@ QStringList findDatabasesWithoutInsertQuery(PackFiles &files)
     QStringList names;
     for (const PackElement &section :
          files.xml(u"analytics/rdbms-config.xml"_s).all(u"/rdbms-configuration/database"_s)) {
-        if (!section.value(u"/recordMergeQuery"_s).isThere &&
-            !section.value(u"/recordInsertQuery"_s).isThere)
+        if (!section.value(u"/recordMergeQuery"_s).exists &&
+            !section.value(u"/recordInsertQuery"_s).exists)
             names.append(section.value(u"@name"_s).text);
     }
     names.removeAll({});
     return names;
 }
 
-std::optional<NodeIdFile> nodeIdOf(const PackSource &pack, const ProductProfile &profile)
+std::optional<NodeIdFile> readNodeIdFile(const PackSource &pack, const ProductProfile &profile)
 {
     for (const QString &path : profile.traits.nodeIdFiles) {
-        if (const auto id = bytesOf(pack, path))
+        if (const auto id = readPackFile(pack, path))
             return NodeIdFile{path, *id};
     }
     return std::nullopt;
@@ -108,8 +109,8 @@ QString mailSenderAndHost(PackFiles &files)
 }
 
 /// Records whether the default passwords are still in use, and reads the server certificate.
-void surveyCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
-                       PackSurvey &survey)
+void inspectCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
+                        PackSurvey &survey)
 {
     survey.hasStockAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
     survey.hasStockKeyPassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
@@ -117,16 +118,16 @@ void surveyCredentials(const PackSource &pack, const ProductProfile &profile, Pa
     if (const QString keystore = files.value(u"keystore.location"_s).text;
         keystore.startsWith(home))
         survey.certificate = serverCertificate(
-            bytesOf(pack, pathInServerFolder(profile, keystore.sliced(home.size())))
+            readPackFile(pack, pathInServerFolder(profile, keystore.sliced(home.size())))
                 .value_or(QByteArray()),
             files.value(u"keystore.alias"_s).text);
 }
 
 /// Returns the process ID in wso2carbon.pid, 0 if it is not a number, or std::nullopt if the file
 /// cannot be read.
-std::optional<qint64> processIdOf(const PackSource &pack, const ProductProfile &profile)
+std::optional<qint64> readPidFile(const PackSource &pack, const ProductProfile &profile)
 {
-    const auto text = bytesOf(pack, pathInServerFolder(profile, u"wso2carbon.pid"_s));
+    const auto text = readPackFile(pack, pathInServerFolder(profile, u"wso2carbon.pid"_s));
     return text ? std::optional(text->trimmed().toLongLong()) : std::nullopt;
 }
 
@@ -145,8 +146,8 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.missing = missingFiles(pack, profile);
     survey.edited = files.editedFiles();
     survey.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
-    survey.nodeId = nodeIdOf(pack, profile);
-    survey.processId = processIdOf(pack, profile);
+    survey.nodeId = readNodeIdFile(pack, profile);
+    survey.processId = readPidFile(pack, profile);
     survey.isRunning = serverProcessId(pack, profile) != 0;
     const QString hazelcastXml = profile.configuration + u"/etc/hazelcast.xml"_s;
     if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastXml))
@@ -155,21 +156,24 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.databasesWithoutInsertQuery = findDatabasesWithoutInsertQuery(files);
     survey.mail = mailSenderAndHost(files);
     survey.hasQuorum = files.value(u"quorum.enabled"_s).text == "true"_L1;
-    const QString config = files.value(u"registry.config.instance"_s).text;
-    survey.mountsShareInstance =
-        !config.isEmpty() && config == files.value(u"registry.governance.instance"_s).text;
-    surveyCredentials(pack, profile, files, survey);
+    const QString configRegistryInstance = files.value(u"registry.config.instance"_s).text;
+    survey.registryMountsShareInstance =
+        !configRegistryInstance.isEmpty() &&
+        configRegistryInstance == files.value(u"registry.governance.instance"_s).text;
+    inspectCredentials(pack, profile, files, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
             survey.drivers.insert(type->name, name);
     }
-    // The jar names follow WSO2's puppet-das module (facts: subversion, client libraries).
+    // Collect the installed jars, so that missing SVN client libraries can be reported. Their
+    // expected names follow WSO2's puppet-das module (facts: subversion, client libraries).
     survey.libraries = pack.fileNames(profile.driverFolder);
     survey.libraries.removeIf([](const QString &name) { return !name.endsWith(".jar"_L1); });
     // Exclude svnkit_*_1.0.0.jar, an OSGi bundle that the server generates from a plain jar.
-    static const QRegularExpression svnKit(u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
-    if (!pack.fileNames(profile.bundleFolder).filter(svnKit).isEmpty())
+    static const QRegularExpression svnKitJarPattern(
+        u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    if (!pack.fileNames(profile.bundleFolder).filter(svnKitJarPattern).isEmpty())
         survey.libraries.append(kSvnKit.name);
     return survey;
 }

@@ -28,7 +28,7 @@ struct InvalidDatasourceFile {
     bool operator==(const InvalidDatasourceFile &) const = default;
 };
 
-/// The path and content of the file that stores the index node ID (facts: event store, node id).
+/// The file in which a node stores its ID for the search index (facts: event store, node id).
 struct NodeIdFile {
     QString path;
     QByteArray id;
@@ -44,7 +44,7 @@ struct PackSurvey {
     QString problem;
     /// The ID of the matching product profile.
     QString productId;
-    /// The paths of the files that the profile must edit but that do not exist.
+    /// The paths of the configuration files that a deployment must edit but that do not exist.
     QStringList missing;
     /// The paths of the files in which a setting differs from its original value.
     QStringList edited;
@@ -64,10 +64,11 @@ struct PackSurvey {
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
     QString mail;
-    /// True if the static quorum is enabled (facts: clustering, split brain).
+    /// True if the setting for a minimum number of cluster members (the static quorum) is enabled
+    /// (facts: clustering, split brain).
     bool hasQuorum = false;
-    /// True if the config and governance registry mounts use the same remote instance.
-    bool mountsShareInstance = false;
+    /// True if registry.xml mounts the config and governance registries from one <remoteInstance>.
+    bool registryMountsShareInstance = false;
     /// True if the administrator still has the default password.
     bool hasStockAdminPassword = false;
     /// True if the keystore still has the default password.
@@ -83,11 +84,12 @@ struct PackSurvey {
     bool isUsable() const { return problem.isEmpty(); }
 };
 
-/// The surveys of a plan's product pack and of those installation folders that are accessible.
+/// The inspection results for a plan's product pack and its accessible installation folders.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    QHash<QString, PackSurvey> homes; ///< Keyed by NodePlan::filesPath().
-    JarSurveys jars{};                ///< The jars on this computer.
+    /// The result for each node, keyed by the path of its installation folder or snapshot file.
+    QHash<QString, PackSurvey> homes;
+    JarSurveys jars{}; ///< The jars on this computer.
 
     bool operator==(const PackSurveys &) const = default;
 };

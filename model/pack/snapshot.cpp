@@ -106,8 +106,8 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
 bool isSnapshotFile(const QString &path)
 {
     QFile file(path);
-    // Ignore the line ending, so that a snapshot with converted line endings is reported as
-    // damaged.
+    // Compare the header without its line ending. A snapshot file that was converted to CRLF is
+    // then still recognized, and can be reported as damaged.
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
            file.read(kSnapshotHeader.size() - 1) == kSnapshotHeader.chopped(1);
 }

@@ -7,7 +7,7 @@
 
 namespace das {
 
-/// The file name extension of snapshots.
+/// The file name extension of a snapshot, which is a single-file copy of a node's configuration.
 inline const QString kSnapshotSuffix = u".snapshot"_s;
 
 /// A copy of a node's configuration, parsed from the output of resources/scripts/snapshot.sh.
@@ -16,8 +16,7 @@ struct Snapshot final : PackSource {
     QString host;
     /// The installation folder on the node.
     QString home;
-    /// True if passwords are included. Otherwise placeholders replace them: see
-    /// secretPlaceholdersIn().
+    /// True if the copied files contain real passwords, false if placeholders replace them.
     bool hasSecrets = false;
     bool isRunning = false;
     /// The Java options of the running server, such as "-DdisableIndexing=true".
@@ -25,7 +24,7 @@ struct Snapshot final : PackSource {
     /// The file contents, keyed by path relative to the installation folder. Keystores contain no
     /// private keys unless `hasSecrets` is true.
     QMap<QString, QByteArray> files;
-    /// The paths of the files that are listed without their content.
+    /// The paths of the node's jars for which only the name was recorded, not the content.
     QStringList jars;
     /// The unparsed text of the snapshot.
     QByteArray bytes;
@@ -45,8 +44,8 @@ bool isSnapshotFile(const QString &path);
 /// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// Returns the placeholders that replace passwords in the content of a snapshot's file. They can
-/// only be resolved from the same file on the same node.
+/// Returns the placeholders, such as "__kept_1_2__", that snapshot.sh put in place of passwords in
+/// the content `file`. The real passwords remain only in the original file on the node.
 QSet<QString> secretPlaceholdersIn(const QByteArray &file);
 
 } // namespace das

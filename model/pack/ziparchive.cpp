@@ -17,21 +17,21 @@ namespace {
 /// the top level, or else "FOLDER/". Returns std::nullopt if the zip has no such root.
 std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
 {
-    const QString marker = u"bin/version.txt"_s;
-    if (entries.contains(marker) || entries.contains(u"META-INF/MANIFEST.MF"_s))
+    const QString versionFilePath = u"bin/version.txt"_s;
+    if (entries.contains(versionFilePath) || entries.contains(u"META-INF/MANIFEST.MF"_s))
         return QString();
     if (entries.isEmpty())
         return std::nullopt;
-    const QString first = entries.constBegin().key();
-    const QString root = first.left(first.indexOf(u'/') + 1);
+    const QString firstEntryName = entries.constBegin().key();
+    const QString root = firstEntryName.left(firstEntryName.indexOf(u'/') + 1);
     const bool isRoot =
-        !root.isEmpty() && entries.contains(root + marker) &&
+        !root.isEmpty() && entries.contains(root + versionFilePath) &&
         std::ranges::all_of(entries.keyBegin(), entries.keyEnd(),
                             [&root](const QString &name) { return name.startsWith(root); });
     return isRoot ? std::optional(root) : std::nullopt;
 }
 
-/// Fails if the compressed sizes of the entries add up to more than the size of the zip.
+/// Rejects a damaged zip whose entries claim more compressed bytes than the zip file has.
 Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 {
     auto remainingBytes = static_cast<zip_uint64_t>(QFileInfo(path).size());
@@ -52,16 +52,17 @@ Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 /// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
 Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
+    // Sort "/" before all printable characters, so that "a/b" directly follows a conflicting "a".
     const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
-    QStringList sorted; // In this order, a folder's content directly follows its name.
+    QStringList sortedNames;
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
-        sorted.append(sortKey(*entry));
-    sorted.sort();
+        sortedNames.append(sortKey(*entry));
+    sortedNames.sort();
     const auto conflict =
-        std::ranges::adjacent_find(sorted, [](const QString &name, const QString &next) {
+        std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &next) {
             return next.startsWith(name + QChar(1));
         });
-    if (conflict == sorted.end())
+    if (conflict == sortedNames.end())
         return {};
     return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
                     .arg(QString(*conflict).replace(QChar(1), u'/')),
@@ -73,8 +74,8 @@ Result<QHash<QString, zip_uint64_t>> readEntries(zip_t *archive, const QString &
     QHash<QString, zip_uint64_t> entries;
     const zip_int64_t count = zip_get_num_entries(archive, 0);
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
-        const char *raw = zip_get_name(archive, index, ZIP_FL_ENC_GUESS);
-        QString name = QString::fromUtf8(raw);
+        const char *rawEntryName = zip_get_name(archive, index, ZIP_FL_ENC_GUESS);
+        QString name = QString::fromUtf8(rawEntryName);
         const bool isFolder = name.endsWith(u'/');
         if (isFolder)
             name.chop(1);
@@ -88,8 +89,8 @@ Result<QHash<QString, zip_uint64_t>> readEntries(zip_t *archive, const QString &
         if (!isFolder)
             entries.insert(name, index);
     }
-    if (const Result<> checked = checkFileFolderConflicts(entries, path); !checked)
-        return tl::unexpected(checked.error());
+    if (const Result<> conflictCheck = checkFileFolderConflicts(entries, path); !conflictCheck)
+        return tl::unexpected(conflictCheck.error());
     return entries;
 }
 
@@ -118,8 +119,8 @@ Result<ZipArchive> openZip(const QString &path)
 
 Result<ZipIndex> indexOf(zip_t *archive, const QString &path)
 {
-    if (const Result<> fits = checkCompressedSizes(archive, path); !fits)
-        return tl::unexpected(fits.error());
+    if (const Result<> sizeCheck = checkCompressedSizes(archive, path); !sizeCheck)
+        return tl::unexpected(sizeCheck.error());
     const Result<QHash<QString, zip_uint64_t>> entries = readEntries(archive, path);
     if (!entries)
         return tl::unexpected(entries.error());

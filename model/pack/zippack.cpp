@@ -17,10 +17,10 @@ namespace {
 /// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
 unsigned unixMode(zip_t *archive, zip_uint64_t index)
 {
-    zip_uint8_t system = ZIP_OPSYS_DOS;
+    zip_uint8_t creatorSystem = ZIP_OPSYS_DOS;
     zip_uint32_t attributes = 0;
-    if (zip_file_get_external_attributes(archive, index, 0, &system, &attributes) != 0 ||
-        system != ZIP_OPSYS_UNIX)
+    if (zip_file_get_external_attributes(archive, index, 0, &creatorSystem, &attributes) != 0 ||
+        creatorSystem != ZIP_OPSYS_UNIX)
         return 0;
     return attributes >> 16U;
 }
@@ -96,12 +96,12 @@ Result<QByteArray> ZipPack::unpack(const QString &path, const zip_stat_t &status
             Text::tr("cannot be read: %1").arg(zipErrorText(zip_get_error(m_archive.get()))),
             describe(path));
     QByteArray bytes(static_cast<qsizetype>(status.size), Qt::Uninitialized);
-    qsizetype filled = 0;
+    qsizetype totalBytesRead = 0;
     zip_int64_t bytesRead = 1;
-    while (bytesRead > 0 && filled < bytes.size()) {
-        bytesRead = zip_fread(file.get(), bytes.data() + filled,
-                              static_cast<zip_uint64_t>(bytes.size() - filled));
-        filled += bytesRead > 0 ? static_cast<qsizetype>(bytesRead) : 0;
+    while (bytesRead > 0 && totalBytesRead < bytes.size()) {
+        bytesRead = zip_fread(file.get(), bytes.data() + totalBytesRead,
+                              static_cast<zip_uint64_t>(bytes.size() - totalBytesRead));
+        totalBytesRead += bytesRead > 0 ? static_cast<qsizetype>(bytesRead) : 0;
     }
     std::array<char, 1> extraByte{};
     // Read once more, because libzip verifies the checksum only at the end of the entry.
@@ -111,7 +111,7 @@ Result<QByteArray> ZipPack::unpack(const QString &path, const zip_stat_t &status
         return fail(Text::tr("cannot be read: %1; download the pack again")
                         .arg(zipErrorText(zip_file_get_error(file.get()))),
                     describe(path));
-    if (extraCount > 0 || filled != bytes.size())
+    if (extraCount > 0 || totalBytesRead != bytes.size())
         return fail(Text::tr("is damaged; download the pack again"), describe(path));
     return bytes;
 }

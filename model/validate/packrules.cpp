@@ -255,7 +255,7 @@ void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
 void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 {
     const auto keepsOldRegistryMount = [](const PackSurvey &home) {
-        return home.mountsShareInstance && (home.nodeId || home.processId);
+        return home.registryMountsShareInstance && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
         std::ranges::any_of(input.packs.homes, keepsOldRegistryMount))

@@ -420,7 +420,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         [home](ClusterPlan &p, PackSurveys &packs) {
             p.databases.configRegistry.name = u"configdb"_s;
             PackSurvey &survey = home(p, packs, 0);
-            survey.mountsShareInstance = true;
+            survey.registryMountsShareInstance = true;
             survey.processId = 1;
         });
     row("hazelcast.xml",
