@@ -28,7 +28,7 @@ Result<QString> resolveHome(const HomeChanges &changes)
 /// Fails if two nodes share an installation folder, or share a file through symbolic links.
 Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
 {
-    QMap<QString, QString> nodeOfPath;
+    QMap<QString, QString> nodeIdByPath;
     for (const HomeChanges &home : homes) {
         QStringList paths{home.home};
         for (const PendingFile &file : home.files) {
@@ -38,13 +38,13 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
             paths.append(*target);
         }
         for (const QString &path : std::as_const(paths)) {
-            const QString other = nodeOfPath.value(path);
-            if (!other.isEmpty())
+            const QString otherNodeId = nodeIdByPath.value(path);
+            if (!otherNodeId.isEmpty())
                 return fail(
                     Text::tr("%1 and %2 have the same installation folder; choose another one")
-                        .arg(other, home.nodeId),
+                        .arg(otherNodeId, home.nodeId),
                     path);
-            nodeOfPath.insert(path, home.nodeId);
+            nodeIdByPath.insert(path, home.nodeId);
         }
     }
     return {};
@@ -56,24 +56,24 @@ Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
 {
     homes.removeIf([](const HomeChanges &home) { return home.files.isEmpty(); });
     for (HomeChanges &home : homes) {
-        const Result<QString> real = resolveHome(home);
-        if (!real)
-            return tl::unexpected(real.error());
-        home.home = *real;
+        const Result<QString> resolvedHome = resolveHome(home);
+        if (!resolvedHome)
+            return tl::unexpected(resolvedHome.error());
+        home.home = *resolvedHome;
     }
-    if (const Result<> checked = checkNoSharedPaths(homes); !checked)
-        return tl::unexpected(checked.error());
+    if (const Result<> sharingCheck = checkNoSharedPaths(homes); !sharingCheck)
+        return tl::unexpected(sharingCheck.error());
     return homes;
 }
 
-/// Returns `mode` plus the existing file's group read permission if the server may depend on it.
-/// That is the case if root owns the file but its group is not root, or if others cannot read it.
+/// Returns `mode`, with group read permission added if the existing file has it and the server may
+/// need it to read the file: the owner is root but the group is not, or others cannot read it.
 int modeKeepingGroupRead(const QString &target, int mode)
 {
     const std::optional<struct stat> status = statusOf(target).value_or(std::nullopt);
-    const bool needsGroup = status && ((status->st_uid == 0 && status->st_gid != 0) ||
-                                       (status->st_mode & S_IROTH) == 0);
-    return needsGroup ? mode | int(status->st_mode & S_IRGRP) : mode;
+    const bool needsGroupRead = status && ((status->st_uid == 0 && status->st_gid != 0) ||
+                                           (status->st_mode & S_IROTH) == 0);
+    return needsGroupRead ? mode | int(status->st_mode & S_IRGRP) : mode;
 }
 
 /// Stores the current and the new version of `file` in the backup. Fails if the file was edited
@@ -89,12 +89,13 @@ Result<> saveFile(BackupSet &set, const PendingFile &file)
     if (*currentHash != saved.before)
         return fail(Text::tr("was edited after the changes were computed; review them again"),
                     *target);
-    if (const Result<> made = makeCopyFolders(set, saved); !made)
-        return made;
+    if (const Result<> folderResult = makeCopyFolders(set, saved); !folderResult)
+        return folderResult;
     set.files.append(saved);
-    if (const Result<> copied = isNew ? Result<>() : copyFile(*target, set.savedCopyPath(saved));
-        !copied || saved.after.isEmpty())
-        return copied;
+    if (const Result<> copyResult =
+            isNew ? Result<>() : copyFile(*target, set.savedCopyPath(saved));
+        !copyResult || saved.after.isEmpty())
+        return copyResult;
     return writeFileLike(isNew ? ownerReferenceFile(set.home) : *target,
                          modeKeepingGroupRead(*target, file.mode), set.writtenCopyPath(saved),
                          qUncompress(file.compressedContent));
@@ -119,15 +120,15 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
                                         const Progress &progress)
 {
-    const Result<QList<HomeChanges>> changed = homesToWrite(homes);
-    if (!changed)
-        return tl::unexpected(changed.error());
+    const Result<QList<HomeChanges>> changedHomes = homesToWrite(homes);
+    if (!changedHomes)
+        return tl::unexpected(changedHomes.error());
     QStringList paths;
-    for (const HomeChanges &home : *changed)
+    for (const HomeChanges &home : *changedHomes)
         paths.append(home.home);
     const AsOwner owner(paths);
     const auto saveFiles = [&](BackupSet &set, qsizetype index) -> Result<> {
-        const HomeChanges &home = changed->at(index);
+        const HomeChanges &home = changedHomes->at(index);
         if (progress && !progress(int(index)))
             return fail(Text::tr("stopped; nothing was changed"));
         for (const PendingFile &file : home.files) {
@@ -141,14 +142,14 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     if (!sets)
         return tl::unexpected(sets.error());
 
-    QList<AppliedHome> applied;
+    QList<AppliedHome> appliedHomes;
     for (qsizetype i = 0; i < sets->size(); ++i) {
         QStringList files;
-        for (const PendingFile &file : changed->at(i).files)
+        for (const PendingFile &file : changedHomes->at(i).files)
             files.append(file.saved.path);
-        applied.append({changed->at(i).nodeId, paths[i], files, sets->at(i).folder()});
+        appliedHomes.append({changedHomes->at(i).nodeId, paths[i], files, sets->at(i).folder()});
     }
-    return applied;
+    return appliedHomes;
 }
 
 } // namespace das

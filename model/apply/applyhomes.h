@@ -14,8 +14,8 @@
 
 namespace das {
 
-/// A compact form of a FileChange. It saves memory, because the changes of all nodes are held
-/// until the last one has been computed.
+/// A file change that waits to be deployed. Its content is compressed, because the changes of all
+/// nodes are in memory at the same time.
 struct PendingFile {
     SavedFile saved;
     int mode = 0;

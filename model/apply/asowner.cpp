@@ -48,7 +48,7 @@ void setThreadGroups(const QList<gid_t> &groups)
 
 /// Returns the groups of the folder's owner, primary group first. If the owner is not in the user
 /// database, returns the group of the folder.
-QList<gid_t> groupsOf(const struct stat &home)
+QList<gid_t> folderOwnerGroups(const struct stat &home)
 {
     struct passwd account {};
     struct passwd *found = nullptr;
@@ -71,10 +71,11 @@ AsOwner::AsOwner(const QStringList &homes)
         return;
     m_hasSwitched = true;
     m_previousGroups = threadGroups();
-    const QList<gid_t> groups = groupsOf(*home);
+    const QList<gid_t> groups = folderOwnerGroups(*home);
     setThreadGroups(groups);
     m_previousGroup = gid_t(::setfsgid(groups.first()));
-    // These calls return the previous ID even if they fail, so only a second call shows a failure.
+    // setfsuid() and setfsgid() do not report errors, so read the IDs back (by passing -1) to check
+    // that the switch to the owner succeeded.
     std::ignore = ::setfsuid(home->st_uid);
     m_hasFailed = uid_t(::setfsuid(uid_t(-1))) != home->st_uid ||
                   gid_t(::setfsgid(gid_t(-1))) != groups.first();
@@ -84,7 +85,7 @@ AsOwner::~AsOwner()
 {
     if (!m_hasSwitched)
         return;
-    // A thread may always return to the IDs of its process.
+    // Switching back to root cannot fail, because the process still runs as root.
     std::ignore = ::setfsuid(0);
     std::ignore = ::setfsgid(m_previousGroup);
     setThreadGroups(m_previousGroups);

@@ -29,7 +29,7 @@ QByteArray formatHashField(const QString &hash)
     return hash.isEmpty() ? "-" : hash.toLatin1();
 }
 
-Result<QList<SavedFile>> readList(const QString &path)
+Result<QList<SavedFile>> readSavedFilesList(const QString &path)
 {
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
@@ -51,9 +51,10 @@ Result<QList<SavedFile>> readList(const QString &path)
     return files;
 }
 
-QString linkFile(bool goes)
+/// Returns the name of the backup's metadata file that lists removed or created symbolic links.
+QString linkListFileName(bool isRemoval)
 {
-    return goes ? u"unlink"_s : u"link"_s;
+    return isRemoval ? u"unlink"_s : u"link"_s;
 }
 
 QStringList readHomes(const QString &path)
@@ -67,29 +68,30 @@ QStringList readHomes(const QString &path)
     return homes;
 }
 
-Result<BackupSet> readSet(const QString &home, const QString &name)
+Result<BackupSet> readBackup(const QString &home, const QString &name)
 {
     BackupSet set{home, name, {}, {}, {}, {}, {}, {}};
     const QDir folder(set.folder());
-    const Result<QList<SavedFile>> files = readList(folder.filePath(u"list"_s));
+    const Result<QList<SavedFile>> files = readSavedFilesList(folder.filePath(u"list"_s));
     if (!files)
         return tl::unexpected(files.error());
     set.files = *files;
-    const Result<QByteArray> open = readRegularFile(folder.filePath(u"open"_s));
+    const Result<QByteArray> openMarker = readRegularFile(folder.filePath(u"open"_s));
     set.state = name.endsWith(kRestoredSuffix) ? BackupState::Restored
-                : open                         ? BackupState::Interrupted
+                : openMarker                   ? BackupState::Interrupted
                                                : BackupState::Applied;
-    set.isBeingRestored = open && !open->isEmpty();
+    set.isBeingRestored = openMarker && !openMarker->isEmpty();
     set.homes = readHomes(folder.filePath(u"run.json"_s));
     if (const Result<QByteArray> folders = readRegularFile(folder.filePath(u"folders"_s)))
         set.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
     set.folders.sort();
-    for (const bool goes : {false, true}) {
-        const Result<QByteArray> record = readRegularFile(folder.filePath(linkFile(goes)));
+    for (const bool isRemoval : {false, true}) {
+        const Result<QByteArray> linkList =
+            readRegularFile(folder.filePath(linkListFileName(isRemoval)));
         const QStringList lines =
-            QFile::decodeName(record.value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
+            QFile::decodeName(linkList.value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
         for (qsizetype i = 0; i < lines.size(); i += 2)
-            set.links.append({lines[i], lines.value(i + 1), goes});
+            set.links.append({lines[i], lines.value(i + 1), isRemoval});
     }
     return set;
 }
@@ -133,16 +135,17 @@ Result<QList<BackupSet>> backupSets(const QString &home)
 {
     const AsOwner owner({home});
     QList<BackupSet> sets;
-    if (const Result<> readable = checkReadable(backupFolder(home)); !readable)
-        return tl::unexpected(readable.error());
+    if (const Result<> accessCheck = checkReadable(backupFolder(home)); !accessCheck)
+        return tl::unexpected(accessCheck.error());
     const QDir folder(backupFolder(home));
     for (const QString &name :
          folder.entryList({u"*Z-*"_s}, QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
-        if (const Result<> readable = checkReadable(folder.filePath(name)); !readable)
-            return tl::unexpected(readable.error());
+        if (const Result<> accessCheck = checkReadable(folder.filePath(name)); !accessCheck)
+            return tl::unexpected(accessCheck.error());
+        // Skip a backup without a file list: it is left over from an interrupted deletion.
         if (!folder.exists(name + u"/list"_s))
-            continue; // Removing this backup was interrupted.
-        const Result<BackupSet> set = readSet(home, name);
+            continue;
+        const Result<BackupSet> set = readBackup(home, name);
         if (!set)
             return tl::unexpected(set.error());
         sets.append(*set);
@@ -150,21 +153,21 @@ Result<QList<BackupSet>> backupSets(const QString &home)
     return sets;
 }
 
-QString newSetName(const QStringList &homes)
+QString newBackupName(const QStringList &homes)
 {
     QString time = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
-    int number = 101;
+    int counter = 101;
     for (const QString &home : homes) {
         for (const QString &name : QDir(backupFolder(home)).entryList({u"*Z-*"_s}, QDir::Dirs)) {
-            const QString other = name.section(u'-', 0, 0);
-            const int next = name.section(u'-', 1).section(u'.', 0, 0).toInt() + 1;
-            if (other >= time) {
-                number = other > time ? next : qMax(number, next);
-                time = other;
+            const QString existingTime = name.section(u'-', 0, 0);
+            const int nextCounter = name.section(u'-', 1).section(u'.', 0, 0).toInt() + 1;
+            if (existingTime >= time) {
+                counter = existingTime > time ? nextCounter : qMax(counter, nextCounter);
+                time = existingTime;
             }
         }
     }
-    return u"%1-%2"_s.arg(time).arg(number);
+    return u"%1-%2"_s.arg(time).arg(counter);
 }
 
 Result<> renameSet(BackupSet &set, const QString &name)
@@ -185,8 +188,8 @@ Result<> syncSets(const QList<BackupSet> &sets)
 Result<> closeSets(const QList<BackupSet> &sets)
 {
     for (const BackupSet &set : sets) {
-        if (const Result<> removed = removeFile(set.folder() + u"/open"_s); !removed)
-            return removed;
+        if (const Result<> removeResult = removeFile(set.folder() + u"/open"_s); !removeResult)
+            return removeResult;
     }
     return syncSets(sets);
 }

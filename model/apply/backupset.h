@@ -25,12 +25,13 @@ struct SavedFile {
     bool operator==(const SavedFile &) const = default;
 };
 
-/// A symbolic link to the home that Spark needs. apply.sh records that it made the link. Backups
-/// in which the window of version 1.0.0 restored an earlier state can record that it was removed.
+/// A symbolic link to the installation folder that a deployment created or removed. Spark needs
+/// such links to find its files under the same path on every node.
 struct SavedLink {
     QString path;
     QString target;
-    bool goes = false;
+    /// True if the link was removed rather than created. Only backups of DAS Setup 1.0.0 have this.
+    bool isRemoval = false;
 
     bool operator==(const SavedLink &) const = default;
 };
@@ -52,8 +53,8 @@ struct BackupSet {
     /// All installation folders of the same deployment. Empty if a script made the backup.
     QStringList homes;
     QList<SavedFile> files;
-    /// The folders that the deployment created, parents first. A folder for a new file is relative
-    /// to the installation folder, and a folder for a link is absolute.
+    /// The folders that the deployment created, parents first, so that a restore can remove them.
+    /// Paths are relative to the installation folder, but absolute for folders of symbolic links.
     QStringList folders;
     QList<SavedLink> links;
 
@@ -80,7 +81,7 @@ Result<QList<BackupSet>> backupSets(const QString &home);
 
 /// Returns a backup name, made of the UTC time and a counter, that sorts after all existing
 /// backups of `homes`.
-QString newSetName(const QStringList &homes);
+QString newBackupName(const QStringList &homes);
 
 /// Atomically renames the backup's folder. Naming a new backup commits it: from then on, an
 /// interrupted deployment can be detected and restored. Fails if the folder cannot be renamed.

@@ -12,18 +12,18 @@ namespace {
 
 /// Presents an installation folder as it was before the first deployment, by replacing the files
 /// in `written` with their original content.
-class StockView final : public PackSource {
+class OriginalFilesView final : public PackSource {
 public:
-    StockView(const PackSource &home, const QList<WrittenFile> &written)
+    OriginalFilesView(const PackSource &home, const QList<WrittenFile> &written)
         : m_home(home),
-          m_written(written)
+          m_writtenFiles(written)
     {
     }
 
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
-        const auto file = std::ranges::find(m_written, path, &WrittenFile::path);
-        if (file == m_written.cend())
+        const auto file = std::ranges::find(m_writtenFiles, path, &WrittenFile::path);
+        if (file == m_writtenFiles.cend())
             return m_home.read(path);
         return file->isNew ? std::nullopt : std::optional(PackFile{file->stock, file->stockMode});
     }
@@ -31,7 +31,7 @@ public:
     QStringList fileNames(const QString &folder) const override
     {
         QStringList names = m_home.fileNames(folder);
-        for (const WrittenFile &file : m_written) {
+        for (const WrittenFile &file : m_writtenFiles) {
             const QFileInfo info(file.path);
             if (info.path() != folder)
                 continue;
@@ -46,20 +46,21 @@ public:
 
 private:
     const PackSource &m_home;
-    const QList<WrittenFile> &m_written;
+    const QList<WrittenFile> &m_writtenFiles;
 };
 
 /// Converts changes relative to the original files into changes relative to the current files.
-void rebase(NodeChanges &changes, const QList<WrittenFile> &written)
+void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<WrittenFile> &written)
 {
     for (const WrittenFile &file : written) {
         auto change = std::ranges::find(changes.files, file.path, &FileChange::path);
-        if (change == changes.files.end()) // The plan no longer changes this file.
+        // Revert a previously deployed file to its original if the plan no longer changes it.
+        if (change == changes.files.end())
             change = changes.files.insert(
                 change,
                 {file.path, {}, file.stock, file.stockMode, false, file.stock.contains('\0'), {}});
         change->before = file.current;
-        change->isNew = !file.isThere;
+        change->isNew = !file.exists;
         if (change->after == file.current)
             changes.files.erase(change);
     }
@@ -84,24 +85,24 @@ Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const
     written->removeIf([](const WrittenFile &file) {
         return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s));
     });
-    const StockView stock(home, *written);
+    const OriginalFilesView stock(home, *written);
     plan.setPack(stock);
     Result<NodeChanges> changes = plan.changesFor(node);
     if (!changes)
         return changes;
-    rebase(*changes, *written);
+    rebaseOntoCurrentFiles(*changes, *written);
     if (written->isEmpty() || std::ranges::none_of(changes->files, hasSameLines))
         return changes;
-    // Skip a change that only reorders lines, such as cluster members, if applying the plan to the
-    // current files would not change that file. If the plan cannot be applied to them, keep all.
+    // Avoid rewriting a file only to reorder its lines, such as the cluster members. Such a change
+    // is dropped if the current file already satisfies the plan.
     plan.setPack(home);
-    const Result<NodeChanges> directChanges = plan.changesFor(node);
-    if (!directChanges)
+    const Result<NodeChanges> changesToCurrentFiles = plan.changesFor(node);
+    if (!changesToCurrentFiles)
         return changes;
-    changes->files.removeIf([&directChanges](const FileChange &change) {
+    changes->files.removeIf([&changesToCurrentFiles](const FileChange &change) {
         return hasSameLines(change) &&
-               std::ranges::find(directChanges->files, change.path, &FileChange::path) ==
-                   directChanges->files.cend();
+               std::ranges::find(changesToCurrentFiles->files, change.path, &FileChange::path) ==
+                   changesToCurrentFiles->files.cend();
     });
     return changes;
 }

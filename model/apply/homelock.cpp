@@ -24,17 +24,17 @@ const QString kLockFolder = u"/lock"_s;
 
 /// Returns "PID@HOST", the name of the file that a lock holder creates in das-setup-backup/lock.
 /// lock_home() in resources/scripts/common.sh uses the same format.
-QString lockEntryName(qint64 process)
+QString lockEntryName(qint64 processId)
 {
-    return u"%1@%2"_s.arg(process).arg(QSysInfo::machineHostName());
+    return u"%1@%2"_s.arg(processId).arg(QSysInfo::machineHostName());
 }
 
 /// Returns whether the process that created a lock entry may still be running. A process on
 /// another host is assumed to be running.
 bool mayStillBeRunning(const QString &entry)
 {
-    const qint64 process = entry.section(u'@', 0, 0).toLongLong();
-    return entry != lockEntryName(process) || ::kill(pid_t(process), 0) == 0 || errno != ESRCH;
+    const qint64 processId = entry.section(u'@', 0, 0).toLongLong();
+    return entry != lockEntryName(processId) || ::kill(pid_t(processId), 0) == 0 || errno != ESRCH;
 }
 
 QStringList lockEntries(const QString &lock)
@@ -53,7 +53,7 @@ tl::unexpected<Error> lockedError(const QString &home, const QString &entry)
 }
 
 /// Fails if the backup folder is or contains a symbolic link, which could redirect writes.
-Result<> checkLinks(const QString &backups)
+Result<> checkNoSymlinks(const QString &backups)
 {
     QDirIterator files(backups, QDir::AllEntries | QDir::Hidden | QDir::System,
                        QDirIterator::Subdirectories);
@@ -88,34 +88,38 @@ Result<HomeLock> HomeLock::take(const QString &home)
             Text::tr("root cannot switch to the owner of this folder; run das-setup as that user"),
             home);
     const QString backups = backupFolder(home);
-    if (const Result<> checked = checkLinks(backups); !checked)
-        return tl::unexpected(checked.error());
+    if (const Result<> symlinkCheck = checkNoSymlinks(backups); !symlinkCheck)
+        return tl::unexpected(symlinkCheck.error());
     const QString lock = backups + kLockFolder;
     for (const QString &entry : lockEntries(lock)) {
         if (mayStillBeRunning(entry))
             return lockedError(home, entry);
-        if (const Result<> removed = removeFile(lock + u'/' + entry); !removed)
-            return tl::unexpected(removed.error());
+        if (const Result<> removeResult = removeFile(lock + u'/' + entry); !removeResult)
+            return tl::unexpected(removeResult.error());
     }
     QDir().rmdir(lock);
-    const QString ownEntry = lockEntryName(::getpid());
-    Result<> done = makeFolders(lock, home, kPrivateFolderMode);
-    if (done)
-        done = writeFileLike(ownerReferenceFile(home), 0600, lock + u'/' + ownEntry, {});
-    if (done)
-        done = checkOwner(home, lock + u'/' + ownEntry);
-    if (!done) {
-        // An entry that stays is removed by the next run, once this process has ended.
-        std::ignore = removeFile(lock + u'/' + ownEntry);
+    const QString ownLockFileName = lockEntryName(::getpid());
+    Result<> lockResult = makeFolders(lock, home, kPrivateFolderMode);
+    if (lockResult)
+        lockResult =
+            writeFileLike(ownerReferenceFile(home), 0600, lock + u'/' + ownLockFileName, {});
+    if (lockResult)
+        lockResult = checkOwner(home, lock + u'/' + ownLockFileName);
+    if (!lockResult) {
+        // A failure is harmless: the next das-setup process removes the stale lock file.
+        std::ignore = removeFile(lock + u'/' + ownLockFileName);
         QDir().rmdir(lock);
-        QDir().rmdir(backups); // A leftover private folder could lock out the rightful owner.
-        return tl::unexpected(done.error());
+        // Remove the backup folder if it is empty. It may belong to the wrong user, which would
+        // block the owner of the installation folder.
+        QDir().rmdir(backups);
+        return tl::unexpected(lockResult.error());
     }
     // Check again: if two processes lock at the same time, at least one finds the other's entry.
     for (const QString &entry : lockEntries(lock)) {
-        if (entry == ownEntry)
+        if (entry == ownLockFileName)
             continue;
-        std::ignore = removeFile(lock + u'/' + ownEntry); // A later run removes a leftover entry.
+        // Give up the lock. If the removal fails, a later process removes the stale lock file.
+        std::ignore = removeFile(lock + u'/' + ownLockFileName);
         return lockedError(home, entry);
     }
     return HomeLock(home);
@@ -133,9 +137,9 @@ HomeLock::~HomeLock()
 {
     if (m_home.isEmpty())
         return;
-    BackupSet unnamed;
-    unnamed.home = m_home;
-    QDir(unnamed.folder()).removeRecursively();
+    BackupSet uncommittedBackup;
+    uncommittedBackup.home = m_home;
+    QDir(uncommittedBackup.folder()).removeRecursively();
     QDir lock(backupFolder(m_home) + kLockFolder);
     if (!lock.removeRecursively())
         lock.removeRecursively(); // Retry, because a leftover lock would block other deployments.

@@ -23,8 +23,8 @@ QDateTime backupTime(const QString &name)
     return time.toLocalTime();
 }
 
-/// Returns whether `set` belongs to `deployment`. Backups made by apply.sh do not record the other
-/// folders, so they are grouped by time.
+/// Returns whether the backup `set` was made by `deployment`. The apply.sh script runs separately
+/// in each installation folder, so its backups count as one deployment if they are close in time.
 bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &set)
 {
     const QList<BackupSet> &sets = deployment.sets;

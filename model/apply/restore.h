@@ -14,9 +14,9 @@ struct LocalDeployment {
     QList<BackupSet> sets; ///< One backup for each folder that the deployment changed.
 };
 
-/// Returns the newest deployment to `homes` that has not been undone. It has no sets if there is
-/// none. Runs of apply.sh in different folders within a quarter of an hour count as one deployment.
-/// Fails if the backups cannot be read.
+/// Returns the newest deployment to the installation folders `homes` that has not been undone, or
+/// one without backups if there is none. Runs of apply.sh in different folders within 15 minutes
+/// count as one deployment. Fails if the backups cannot be read.
 Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.

@@ -25,7 +25,8 @@ Result<QByteArray> readIfPresent(const QString &hash, const QString &path)
     return hash.isEmpty() ? QByteArray() : readRegularFile(path);
 }
 
-/// Returns the files of a backup that match neither their saved nor their deployed version.
+/// Returns the files that were edited after the deployment, that is, whose content matches neither
+/// the old nor the new version in the backup.
 Result<QList<EditedFile>> editedFiles(const BackupSet &set)
 {
     QList<EditedFile> edited;
@@ -36,35 +37,38 @@ Result<QList<EditedFile>> editedFiles(const BackupSet &set)
             return tl::unexpected(hash.error());
         if (*hash == file.before || *hash == file.after)
             continue;
-        const Result<QByteArray> now = readIfPresent(*hash, *target);
+        const Result<QByteArray> currentContent = readIfPresent(*hash, *target);
         const Result<QByteArray> saved = readIfPresent(file.before, set.savedCopyPath(file));
-        if (!now || !saved)
-            return tl::unexpected(now ? saved.error() : now.error());
-        edited.append({set.home, file.path, *now, *saved});
+        if (!currentContent || !saved)
+            return tl::unexpected(currentContent ? saved.error() : currentContent.error());
+        edited.append({set.home, file.path, *currentContent, *saved});
     }
     return edited;
 }
 
-/// Records the current files as the backup's written version. This preserves manual edits and
-/// makes it possible to roll back a failed restore.
+/// Copies the current files into the backup, in place of the deployed versions, before a restore
+/// overwrites them. This preserves manual edits and allows a failed restore to be rolled back.
 Result<> saveCurrentFiles(BackupSet &set)
 {
     for (SavedFile &file : set.files) {
         const Result<QString> target = resolveTargetPath(set.home, file.path);
-        const Result<QString> now = target ? hashOfFile(*target) : target;
-        const Result<QString> kept = hashOfFile(set.writtenCopyPath(file));
-        if (!now || !kept)
-            return tl::unexpected(now ? kept.error() : now.error());
-        file.after = *now;
-        if (now->isEmpty() || *now == file.before || *now == *kept)
+        const Result<QString> currentHash = target ? hashOfFile(*target) : target;
+        const Result<QString> backupCopyHash = hashOfFile(set.writtenCopyPath(file));
+        if (!currentHash || !backupCopyHash)
+            return tl::unexpected(currentHash ? backupCopyHash.error() : currentHash.error());
+        file.after = *currentHash;
+        if (currentHash->isEmpty() || *currentHash == file.before ||
+            *currentHash == *backupCopyHash)
             continue;
         const QString copy = set.writtenCopyPath(file);
-        const QString staged = copy + u".tmp"_s;
-        const Result<> made = makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
-        const Result<> removed = made ? removeFile(staged) : made;
-        const Result<> copied = removed ? copyFile(*target, staged) : removed;
-        if (const Result<> renamed = copied ? renameFile(staged, copy) : copied; !renamed)
-            return renamed;
+        const QString temporaryPath = copy + u".tmp"_s;
+        const Result<> folderResult =
+            makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
+        const Result<> removed = folderResult ? removeFile(temporaryPath) : folderResult;
+        const Result<> copyResult = removed ? copyFile(*target, temporaryPath) : removed;
+        if (const Result<> renameResult = copyResult ? renameFile(temporaryPath, copy) : copyResult;
+            !renameResult)
+            return renameResult;
     }
     const Result<QByteArray> list = savedFilesList(set.files);
     return list ? replaceMetadataFile(set, u"list"_s, *list) : tl::unexpected(list.error());
@@ -74,12 +78,13 @@ Result<> saveCurrentFiles(BackupSet &set)
 Result<> restoreFiles(QList<BackupSet> &sets)
 {
     for (BackupSet &set : sets) {
-        if (const Result<> kept = saveCurrentFiles(set); !kept)
-            return kept;
+        if (const Result<> saveResult = saveCurrentFiles(set); !saveResult)
+            return saveResult;
     }
     for (const BackupSet &set : std::as_const(sets)) {
-        if (const Result<> opened = replaceMetadataFile(set, u"open"_s, "back\n"); !opened)
-            return opened;
+        if (const Result<> markerResult = replaceMetadataFile(set, u"open"_s, "back\n");
+            !markerResult)
+            return markerResult;
     }
     return switchFiles(sets, FileVersion::Saved);
 }
@@ -97,8 +102,8 @@ bool isInterrupted(const BackupSet &set)
 
 Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
 {
-    if (const Result<> switched = restoreFiles(sets); !switched) {
-        Error error = switched.error();
+    if (const Result<> restoreResult = restoreFiles(sets); !restoreResult) {
+        Error error = restoreResult.error();
         if (std::ranges::any_of(sets, isInterrupted) || !revertFailedRestore(sets))
             error.message += Text::tr("; fix the cause, then run das-setup restore again");
         return tl::unexpected(error);
@@ -108,8 +113,8 @@ Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
         RestoredHome restored{set.home, {}, {}, isInterrupted(set)};
         for (const SavedFile &file : std::as_const(set.files))
             restored.files.append(file.path);
-        if (const Result<> renamed = renameSet(set, set.name + u".restored"_s); !renamed)
-            return tl::unexpected(renamed.error());
+        if (const Result<> renameResult = renameSet(set, set.name + u".restored"_s); !renameResult)
+            return tl::unexpected(renameResult.error());
         restored.backup = set.folder();
         homes.append(restored);
     }
@@ -117,7 +122,7 @@ Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
 }
 
 /// Returns the newest backup of `home` that has not been restored, if there is one.
-Result<std::optional<BackupSet>> newestSet(const QString &home)
+Result<std::optional<BackupSet>> newestBackup(const QString &home)
 {
     Result<QList<BackupSet>> sets = backupSets(home);
     if (!sets)
@@ -126,18 +131,18 @@ Result<std::optional<BackupSet>> newestSet(const QString &home)
     return sets->isEmpty() ? std::nullopt : std::optional(sets->last());
 }
 
-std::optional<BackupSet> newestSetIfNamed(const QString &home, const QString &name)
+std::optional<BackupSet> newestBackupIfNamed(const QString &home, const QString &name)
 {
-    const Result<std::optional<BackupSet>> newest = newestSet(home);
+    const Result<std::optional<BackupSet>> newest = newestBackup(home);
     return newest && *newest && (*newest)->name == name ? *newest : std::nullopt;
 }
 
-/// Returns whether the deployment of an interrupted backup had already written all its files. That
-/// is the case if another of its backups is closed, because closing starts after the last file.
-bool isComplete(const BackupSet &set)
+/// Returns whether an interrupted deployment had already written all its files. Backups are marked
+/// as applied only after the last file, so one applied backup in any of its folders proves this.
+bool wasFullyDeployed(const BackupSet &set)
 {
     return !set.isBeingRestored && std::ranges::any_of(set.homes, [&set](const QString &home) {
-        const std::optional<BackupSet> other = newestSetIfNamed(home, set.name);
+        const std::optional<BackupSet> other = newestBackupIfNamed(home, set.name);
         return other && other->state == BackupState::Applied;
     });
 }
@@ -147,26 +152,27 @@ bool isComplete(const BackupSet &set)
 Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<HomeLock> &locks)
 {
     QList<BackupSet> sets;
-    QSet<QString> seen;
+    QSet<QString> visitedHomes;
     QSet<QString> interrupted;
-    QStringList waiting = homes;
-    while (!waiting.isEmpty()) {
-        const Result<QString> home = realPathOf(waiting.takeFirst());
+    QStringList pendingHomes = homes;
+    while (!pendingHomes.isEmpty()) {
+        const Result<QString> home = realPathOf(pendingHomes.takeFirst());
         if (!home)
             return tl::unexpected(home.error());
-        if (seen.contains(*home))
+        if (visitedHomes.contains(*home))
             continue;
-        seen.insert(*home);
+        visitedHomes.insert(*home);
         // Skip folders without a backup before locking, because locking writes into the folder.
-        if (const Result<std::optional<BackupSet>> existing = newestSet(*home); !existing)
-            return tl::unexpected(existing.error());
-        else if (!existing->has_value())
+        if (const Result<std::optional<BackupSet>> existingBackup = newestBackup(*home);
+            !existingBackup)
+            return tl::unexpected(existingBackup.error());
+        else if (!existingBackup->has_value())
             continue;
         Result<HomeLock> lock = HomeLock::take(*home);
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
-        const Result<std::optional<BackupSet>> newest = newestSet(*home);
+        const Result<std::optional<BackupSet>> newest = newestBackup(*home);
         if (!newest)
             return tl::unexpected(newest.error());
         if (!newest->has_value())
@@ -176,10 +182,10 @@ Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<Hom
         if (!isInterrupted(set))
             continue;
         interrupted.insert(set.name);
-        for (const QString &other : isComplete(set) ? QStringList() : set.homes) {
-            const std::optional<BackupSet> sibling = newestSetIfNamed(other, set.name);
-            if (sibling && isInterrupted(*sibling))
-                waiting.append(other);
+        for (const QString &other : wasFullyDeployed(set) ? QStringList() : set.homes) {
+            const std::optional<BackupSet> otherHomeBackup = newestBackupIfNamed(other, set.name);
+            if (otherHomeBackup && isInterrupted(*otherHomeBackup))
+                pendingHomes.append(other);
         }
     }
     if (!interrupted.isEmpty())
@@ -237,7 +243,7 @@ Result<QStringList> recoverHomes(const QStringList &homes)
     const Result<QStringList> interrupted = interruptedHomes(homes);
     if (!interrupted)
         return interrupted;
-    QStringList halfWritten;
+    QStringList partlyDeployedHomes;
     for (const QString &home : *interrupted) {
         const Result<QList<BackupSet>> sets = backupSets(home);
         if (!sets)
@@ -245,13 +251,13 @@ Result<QStringList> recoverHomes(const QStringList &homes)
         for (const BackupSet &set : *sets) {
             if (set.state != BackupState::Interrupted)
                 continue;
-            if (!isComplete(set))
-                halfWritten.append(home);
-            else if (const Result<> closed = closeSets({set}); !closed)
-                return tl::unexpected(closed.error());
+            if (!wasFullyDeployed(set))
+                partlyDeployedHomes.append(home);
+            else if (const Result<> closeResult = closeSets({set}); !closeResult)
+                return tl::unexpected(closeResult.error());
         }
     }
-    const Result<RestoreOutcome> outcome = restoreHomes(halfWritten, EditedFiles::Refuse);
+    const Result<RestoreOutcome> outcome = restoreHomes(partlyDeployedHomes, EditedFiles::Refuse);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {
@@ -260,10 +266,10 @@ Result<QStringList> recoverHomes(const QStringList &homes)
                              "here to see the differences"),
                     file.home + u'/' + file.path);
     }
-    QStringList recovered;
+    QStringList recoveredHomes;
     for (const RestoredHome &home : outcome->homes)
-        recovered.append(home.home);
-    return recovered;
+        recoveredHomes.append(home.home);
+    return recoveredHomes;
 }
 
 Result<QStringList> interruptedHomes(const QStringList &homes)

@@ -21,8 +21,8 @@ struct PendingMove {
     std::optional<struct stat> statusWhenStaged; ///< Used to detect concurrent edits of `target`.
 };
 
-/// Returns the path of the temporary copy for `target`. The product loads no file with this suffix
-/// (facts: files, datasource files).
+/// Returns the temporary path at which the replacement for `target` is prepared. The suffix keeps
+/// the server from loading it as a configuration file (facts: files, datasource files).
 QString stagedPath(const QString &target)
 {
     return target + u".das-setup-new"_s;
@@ -35,31 +35,31 @@ tl::unexpected<Error> concurrentEditError(const QString &path)
 
 /// Copies the requested version of `file` next to its target and appends the move to `moves`. Does
 /// nothing if the target already has that content.
-Result<> stage(const BackupSet &set, const SavedFile &file, FileVersion version,
-               QList<PendingMove> &moves)
+Result<> stageFile(const BackupSet &set, const SavedFile &file, FileVersion version,
+                   QList<PendingMove> &moves)
 {
-    const bool isWritten = version == FileVersion::Written;
-    const QString &wantedHash = isWritten ? file.after : file.before;
+    const bool isDeploying = version == FileVersion::Written;
+    const QString &wantedHash = isDeploying ? file.after : file.before;
     const Result<QString> target = resolveTargetPath(set.home, file.path);
     if (!target)
         return tl::unexpected(target.error());
     const Result<std::optional<struct stat>> statusWhenStaged = statusOf(*target);
-    const Result<QString> now = hashOfFile(*target);
-    if (!statusWhenStaged || !now)
-        return tl::unexpected(statusWhenStaged ? now.error() : statusWhenStaged.error());
-    if (*now == wantedHash)
+    const Result<QString> currentHash = hashOfFile(*target);
+    if (!statusWhenStaged || !currentHash)
+        return tl::unexpected(statusWhenStaged ? currentHash.error() : statusWhenStaged.error());
+    if (*currentHash == wantedHash)
         return {};
-    if (*now != (isWritten ? file.before : file.after))
-        return isWritten ? concurrentEditError(*target) : Result<>();
+    if (*currentHash != (isDeploying ? file.before : file.after))
+        return isDeploying ? concurrentEditError(*target) : Result<>();
     PendingMove move{*target, {}, *statusWhenStaged};
     if (!wantedHash.isEmpty()) {
-        const QString copy = isWritten ? set.writtenCopyPath(file) : set.savedCopyPath(file);
+        const QString copy = isDeploying ? set.writtenCopyPath(file) : set.savedCopyPath(file);
         move.staged = stagedPath(*target);
-        const Result<> made = makeFolders(QFileInfo(*target).path(), set.home, kFolderMode);
-        if (!made)
-            return made;
-        if (const Result<> copied = copyFile(copy, move.staged); !copied)
-            return copied;
+        const Result<> folderResult = makeFolders(QFileInfo(*target).path(), set.home, kFolderMode);
+        if (!folderResult)
+            return folderResult;
+        if (const Result<> copyResult = copyFile(copy, move.staged); !copyResult)
+            return copyResult;
         const Result<QString> hash = hashOfFile(move.staged);
         if (!hash || *hash != wantedHash)
             return hash ? fail(Text::tr("is damaged; nothing was changed"), copy)
@@ -72,28 +72,28 @@ Result<> stage(const BackupSet &set, const SavedFile &file, FileVersion version,
 /// Fails if the target file was modified after the move was staged.
 Result<> checkUnmodified(const PendingMove &move)
 {
-    const Result<std::optional<struct stat>> now = statusOf(move.target);
-    if (!now)
-        return tl::unexpected(now.error());
+    const Result<std::optional<struct stat>> currentStatus = statusOf(move.target);
+    if (!currentStatus)
+        return tl::unexpected(currentStatus.error());
     const auto isSame = [](const struct stat &left, const struct stat &right) {
         return left.st_ino == right.st_ino && left.st_size == right.st_size &&
                left.st_mtim.tv_sec == right.st_mtim.tv_sec &&
                left.st_mtim.tv_nsec == right.st_mtim.tv_nsec;
     };
-    if (now->has_value() != move.statusWhenStaged.has_value() ||
-        (move.statusWhenStaged && !isSame(**now, *move.statusWhenStaged)))
+    if (currentStatus->has_value() != move.statusWhenStaged.has_value() ||
+        (move.statusWhenStaged && !isSame(**currentStatus, *move.statusWhenStaged)))
         return concurrentEditError(move.target);
     return {};
 }
 
 Result<> commitMove(const PendingMove &move)
 {
-    if (const Result<> unmodified = checkUnmodified(move); !unmodified)
-        return unmodified;
+    if (const Result<> editCheck = checkUnmodified(move); !editCheck)
+        return editCheck;
     return move.staged.isEmpty() ? removeFile(move.target) : renameFile(move.staged, move.target);
 }
 
-Result<> removeStaged(const QList<BackupSet> &sets)
+Result<> removeStagedFiles(const QList<BackupSet> &sets)
 {
     for (const BackupSet &set : sets) {
         for (const SavedFile &file : set.files) {
@@ -115,22 +115,22 @@ void removeFolders(const BackupSet &set)
 }
 
 /// Returns whether `link` is a symbolic link to `home` or to a folder inside it.
-bool leadsInto(const QString &link, const QString &home)
+bool isSymlinkInto(const QString &link, const QString &home)
 {
-    const QString inside = QFileInfo(link).canonicalFilePath() + u'/';
+    const QString resolvedTarget = QFileInfo(link).canonicalFilePath() + u'/';
     return QFileInfo(link).isSymLink() &&
-           inside.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
+           resolvedTarget.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
 }
 
-/// Creates or removes the links that the backup records. A link that leads elsewhere by now is not
-/// removed, and neither is one in a folder that only root can change.
-Result<> turnLinks(const BackupSet &set, FileVersion version)
+/// Creates or removes the symbolic links recorded in the backup, so that they match `version`. A
+/// link is left alone if it now points outside the installation folder or cannot be removed.
+Result<> switchSymlinks(const BackupSet &set, FileVersion version)
 {
     for (const SavedLink &link : set.links) {
-        const bool isWanted = link.goes == (version == FileVersion::Saved);
-        if (isWanted == leadsInto(link.path, set.home))
+        const bool shouldExist = link.isRemoval == (version == FileVersion::Saved);
+        if (shouldExist == isSymlinkInto(link.path, set.home))
             continue;
-        if (!isWanted)
+        if (!shouldExist)
             QFile::remove(link.path);
         else if (!QDir().mkpath(QFileInfo(link.path).path()) ||
                  !QFile::link(link.target, link.path))
@@ -144,31 +144,34 @@ Result<> turnLinks(const BackupSet &set, FileVersion version)
 
 Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
 {
-    // Flush the backups first, so that every staged file left by a crash is listed in a backup.
-    if (const Result<> ready = syncSets(sets).and_then([&sets] { return removeStaged(sets); });
-        !ready)
-        return ready;
+    // Flush the backups to disk first, so that after a crash their file lists can be used to find
+    // and remove leftover temporary files.
+    if (const Result<> cleanupResult =
+            syncSets(sets).and_then([&sets] { return removeStagedFiles(sets); });
+        !cleanupResult)
+        return cleanupResult;
     QList<PendingMove> moves;
     QStringList folders;
     for (const BackupSet &set : sets) {
-        folders.append(set.home); // Its subfolders may be removed before the final flush.
+        // Always flush the installation folder itself, because a restore may delete its subfolders.
+        folders.append(set.home);
         for (const SavedFile &file : set.files) {
-            if (const Result<> staged = stage(set, file, version, moves); !staged)
+            if (const Result<> staged = stageFile(set, file, version, moves); !staged)
                 return staged;
         }
     }
     for (const PendingMove &move : std::as_const(moves))
         folders.append(QFileInfo(move.target).path());
     folders.removeDuplicates();
-    if (const Result<> synced = syncFileSystems(folders); !synced)
-        return synced;
+    if (const Result<> syncResult = syncFileSystems(folders); !syncResult)
+        return syncResult;
     for (const PendingMove &move : std::as_const(moves)) {
-        if (const Result<> placed = commitMove(move); !placed)
-            return placed;
+        if (const Result<> moveResult = commitMove(move); !moveResult)
+            return moveResult;
     }
     for (const BackupSet &set : sets) {
-        if (const Result<> linked = turnLinks(set, version); !linked)
-            return linked;
+        if (const Result<> linkResult = switchSymlinks(set, version); !linkResult)
+            return linkResult;
         if (version == FileVersion::Saved)
             removeFolders(set);
     }

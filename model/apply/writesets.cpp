@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-Result<std::vector<HomeLock>> lockAll(const QStringList &homes)
+Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
 {
     std::vector<HomeLock> locks;
     for (const QString &home : homes) {
@@ -38,7 +38,7 @@ Result<std::vector<HomeLock>> lockAll(const QStringList &homes)
     return locks;
 }
 
-QByteArray runJson(const QStringList &homes)
+QByteArray deploymentJson(const QStringList &homes)
 {
     return QJsonDocument(QJsonObject{{u"format"_s, u"das-setup-run"_s},
                                      {u"version"_s, 1},
@@ -60,13 +60,13 @@ QStringList missingFolders(const BackupSet &set)
     return folders;
 }
 
-Result<> makeSet(BackupSet &set, qsizetype index, const QList<MetadataFile> &metadata,
-                 const BackupFiller &fill)
+Result<> createBackup(BackupSet &set, qsizetype index, const QList<MetadataFile> &metadata,
+                      const BackupFiller &fill)
 {
     QDir(set.folder()).removeRecursively(); // Remove the leftovers of a killed deployment.
-    const Result<> made = makeFolders(set.folder(), set.home, kPrivateFolderMode);
-    if (const Result<> filled = made ? fill(set, index) : made; !filled)
-        return filled;
+    const Result<> createResult = makeFolders(set.folder(), set.home, kPrivateFolderMode);
+    if (const Result<> fillResult = createResult ? fill(set, index) : createResult; !fillResult)
+        return fillResult;
     set.folders = missingFolders(set);
     const Result<QByteArray> list = savedFilesList(set.files);
     if (!list)
@@ -75,8 +75,8 @@ Result<> makeSet(BackupSet &set, qsizetype index, const QList<MetadataFile> &met
          metadata + QList<MetadataFile>{{u"folders"_s, set.folders.join(u'\n').toUtf8()},
                                         {u"open"_s, {}},
                                         {u"list"_s, *list}}) {
-        if (const Result<> written = writeMetadataFile(set, name, bytes); !written)
-            return written;
+        if (const Result<> writeResult = writeMetadataFile(set, name, bytes); !writeResult)
+            return writeResult;
     }
     return {};
 }
@@ -87,33 +87,34 @@ Result<> backUpAndDeploy(QList<BackupSet> &sets, const QStringList &homes,
                          const QList<MetadataFile> &metadata, const BackupFiller &fill)
 {
     for (qsizetype i = 0; i < sets.size(); ++i) {
-        if (const Result<> made = makeSet(sets[i], i, metadata, fill); !made)
-            return made;
+        if (const Result<> createResult = createBackup(sets[i], i, metadata, fill); !createResult)
+            return createResult;
     }
-    if (const Result<> synced = syncSets(sets); !synced)
-        return synced;
-    const QString name = newSetName(homes);
+    if (const Result<> syncResult = syncSets(sets); !syncResult)
+        return syncResult;
+    const QString name = newBackupName(homes);
     for (BackupSet &set : sets) {
-        if (const Result<> named = renameSet(set, name); !named)
-            return named;
+        if (const Result<> renameResult = renameSet(set, name); !renameResult)
+            return renameResult;
     }
-    // Close the backups last: one closed backup proves that all folders have all their files.
+    // Mark the backups as applied only after all files are in place. Crash recovery takes one
+    // applied backup as proof that the whole deployment finished.
     return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
 }
 
 /// Restores the files after a failed deployment. Returns `error`, extended if restoring fails too.
 Error rollBackDeployment(QList<BackupSet> &sets, Error error)
 {
-    if (const Result<> undone = switchFiles(sets, FileVersion::Saved); !undone) {
+    if (const Result<> restoreResult = switchFiles(sets, FileVersion::Saved); !restoreResult) {
         error.message +=
             Text::tr(
                 "; not all files were restored (%1): fix the cause, then run das-setup restore")
-                .arg(undone.error().text());
+                .arg(restoreResult.error().text());
         return error;
     }
     for (BackupSet &set : sets) {
-        // A set without a name is removed with the lock. If renaming fails, the files are restored
-        // all the same, and `das-setup restore` closes the set that is left.
+        // Clear the backup's name, so that releasing the lock deletes the backup. A failure is
+        // harmless: the files are already restored, and `das-setup restore` cleans up the backup.
         if (!set.name.isEmpty())
             std::ignore = renameSet(set, {});
     }
@@ -125,25 +126,27 @@ Error rollBackDeployment(QList<BackupSet> &sets, Error error)
 Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<MetadataFile> &metadata,
                                    const BackupFiller &fill)
 {
-    const Result<std::vector<HomeLock>> locks = lockAll(homes);
+    const Result<std::vector<HomeLock>> locks = lockAllHomes(homes);
     if (!locks)
         return tl::unexpected(locks.error());
     QList<BackupSet> sets(homes.size());
     for (qsizetype i = 0; i < sets.size(); ++i)
         sets[i].home = homes[i];
-    if (const Result<> written = backUpAndDeploy(
-            sets, homes, QList<MetadataFile>{{u"run.json"_s, runJson(homes)}} + metadata, fill);
-        !written)
-        return tl::unexpected(rollBackDeployment(sets, written.error()));
+    if (const Result<> writeResult = backUpAndDeploy(
+            sets, homes, QList<MetadataFile>{{u"run.json"_s, deploymentJson(homes)}} + metadata,
+            fill);
+        !writeResult)
+        return tl::unexpected(rollBackDeployment(sets, writeResult.error()));
     return sets;
 }
 
 Result<> makeCopyFolders(const BackupSet &set, const SavedFile &file)
 {
     for (const QString &copy : {set.savedCopyPath(file), set.writtenCopyPath(file)}) {
-        const Result<> made = makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
-        if (!made)
-            return made;
+        const Result<> createResult =
+            makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
+        if (!createResult)
+            return createResult;
     }
     return {};
 }

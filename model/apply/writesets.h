@@ -6,8 +6,8 @@
 
 namespace das {
 
-/// A callback that stores the saved and the written copy of each file in `set` and lists them in
-/// BackupSet::files. `index` is the position of the installation folder in `homes`.
+/// A callback that copies the old and the new version of each changed file into the backup `set`
+/// and lists the files in it. `index` identifies the installation folder in writeSets()'s `homes`.
 using BackupFiller = std::function<Result<>(BackupSet &set, qsizetype index)>;
 
 /// A metadata file that is stored in every backup of one deployment.
@@ -16,9 +16,10 @@ struct MetadataFile {
     QByteArray content;
 };
 
-/// Creates a backup in each of `homes` with `fill`, and then deploys the written copies to all
-/// folders or to none. The paths must have their symbolic links resolved. Fails if a folder is
-/// locked, has an interrupted deployment or cannot be written.
+/// Creates a backup in each installation folder of `homes`, lets `fill` store the old and new files
+/// in it, and then deploys the new files to all folders or to none. The paths must have their
+/// symbolic links resolved. Fails if a folder is locked, has an interrupted deployment or cannot be
+/// written.
 Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<MetadataFile> &metadata,
                                    const BackupFiller &fill);
 

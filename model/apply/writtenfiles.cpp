@@ -20,38 +20,41 @@ struct FileRevision {
     SavedFile file;
 };
 
-/// Reads a file's content before the first revision, after the last one, and as it is now.
+/// Reads the original, the last deployed and the current content of one file. `revisions` lists the
+/// deployments that changed the file, oldest first.
 Result<WrittenFile> readWrittenFile(const QList<FileRevision> &revisions)
 {
-    const auto &[firstSet, first] = revisions.first();
-    const auto &[lastSet, last] = revisions.last();
+    const auto &[firstSet, firstChange] = revisions.first();
+    const auto &[lastSet, lastChange] = revisions.last();
     WrittenFile file;
-    file.path = last.path;
-    file.isNew = first.before.isEmpty();
-    const QString currentPath = lastSet->home + u'/' + last.path;
+    file.path = lastChange.path;
+    file.isNew = firstChange.before.isEmpty();
+    const QString currentPath = lastSet->home + u'/' + lastChange.path;
     const Result<QString> hash = hashOfFile(currentPath);
     if (!hash)
         return tl::unexpected(hash.error());
-    file.isThere = !hash->isEmpty();
+    file.exists = !hash->isEmpty();
     file.isEdited = std::ranges::none_of(
         revisions, [&hash](const FileRevision &revision) { return revision.file.after == *hash; });
-    const QString written = *hash == last.after ? currentPath : lastSet->writtenCopyPath(last);
+    const QString written =
+        *hash == lastChange.after ? currentPath : lastSet->writtenCopyPath(lastChange);
     const auto read = [](const QString &path, QByteArray &bytes) -> Result<> {
         const Result<QByteArray> found = readRegularFile(path);
         bytes = found.value_or(QByteArray());
         return found ? Result<>() : tl::unexpected(found.error());
     };
-    Result<> done;
+    Result<> readResult;
     if (!file.isNew) {
-        const Result<std::optional<struct stat>> status = statusOf(firstSet->savedCopyPath(first));
+        const Result<std::optional<struct stat>> status =
+            statusOf(firstSet->savedCopyPath(firstChange));
         file.stockMode = status && *status ? int((*status)->st_mode & 07777U) : 0644;
-        done = read(firstSet->savedCopyPath(first), file.stock);
+        readResult = read(firstSet->savedCopyPath(firstChange), file.stock);
     }
-    if (done && file.isThere)
-        done = read(currentPath, file.current);
-    if (done && !last.after.isEmpty())
-        done = read(written, file.written);
-    return done ? Result<WrittenFile>(file) : tl::unexpected(done.error());
+    if (readResult && file.exists)
+        readResult = read(currentPath, file.current);
+    if (readResult && !lastChange.after.isEmpty())
+        readResult = read(written, file.written);
+    return readResult ? Result<WrittenFile>(file) : tl::unexpected(readResult.error());
 }
 
 } // namespace
@@ -68,8 +71,10 @@ Result<QList<WrittenFile>> writtenFiles(const QString &home)
             continue;
         for (const SavedFile &file : set.files) {
             QList<FileRevision> &revisions = revisionsByPath[file.path];
+            // If the file was edited by hand between two deployments, treat the edited content as
+            // the original and forget the earlier deployments.
             if (!revisions.isEmpty() && revisions.last().file.after != file.before)
-                revisions.clear(); // A manual edit between deployments becomes the new baseline.
+                revisions.clear();
             revisions.append({&set, file});
         }
     }

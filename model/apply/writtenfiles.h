@@ -15,14 +15,14 @@ struct WrittenFile {
     /// The content before the first deployment that is still applied or, if the file was edited
     /// between two deployments, the edited content. Empty if the file did not exist.
     QByteArray stock;
-    /// The Unix permission bits that belong to `stock`.
+    /// The Unix permission bits of the original file.
     int stockMode = 0644;
     /// The content from the newest applied deployment. Empty if that deployment removed the file.
     QByteArray written;
     /// The current content. Empty if the file does not exist.
     QByteArray current;
     bool isNew = false;    ///< True if a deployment created the file.
-    bool isThere = true;   ///< True if the file currently exists.
+    bool exists = true;    ///< True if the file currently exists.
     bool isEdited = false; ///< True if the current content matches none of the deployments.
 };
 
