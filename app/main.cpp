@@ -79,9 +79,10 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     const QStringList sizeParts = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
     const QSize size(sizeParts.value(0).toInt(&isNumber), sizeParts.value(1).toInt());
     wizard.resize(isNumber ? size : kScreenshotSize);
-    qputenv("PATH", {}); // Hides Ansible, so that no page signs in to the nodes.
-    QCursor::setPos(kScreenshotSize.width() * 4,
-                    0); // Moves the pointer away to avoid hover effects.
+    // An empty PATH hides Ansible, so that no page connects to the nodes during the screenshots.
+    qputenv("PATH", {});
+    // Move the mouse pointer off the window, so that the screenshots show no hover effects.
+    QCursor::setPos(kScreenshotSize.width() * 4, 0);
     QEventLoop openingLoop;
     QObject::connect(&wizard, &das::SetupWizard::opened, &openingLoop, &QEventLoop::quit);
     QTimer::singleShot(kLoadTimeoutMs, &openingLoop, &QEventLoop::quit);
@@ -151,7 +152,8 @@ int main(int argc, char *argv[])
     if (parser.isSet(page))
         wizard.goToStep(parser.value(page));
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
-        // Rendering the icon and loading the keyring library are slow, so they wait for the window.
+        // Rendering the icon and loading the keyring library are slow, so do both only after the
+        // window has appeared.
         QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
         das::RememberedPasswords::of(session).setKeyring(keyring);
         if (!parser.isSet(page))

@@ -19,15 +19,15 @@ Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interrupti
 {
     const QList<JarSurvey> localJars = surveyJars({}).discovered;
     for (const JarSource &jar : missingJars(plan, packs)) {
+        // Skip a jar that an earlier download, such as WSO2's SVNKit bundle, already provides.
         if (!namesOf(missingJars(plan, packs)).contains(jar.name))
-            continue; // An earlier download, such as WSO2's SVNKit bundle, already provides this
-                      // jar.
+            continue;
         Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
         const JarSource manualSource = manualDownloadFor(jar);
-        const auto downloaded =
+        const auto localJar =
             std::ranges::find(localJars, QString(manualSource.name), &JarSurvey::name);
-        if (!path && manualSource.artifact.isEmpty() && downloaded != localJars.end())
-            path = downloaded->path;
+        if (!path && manualSource.artifact.isEmpty() && localJar != localJars.end())
+            path = localJar->path;
         if (!path)
             return fail(
                 Text::tr("%1. Download it from %2, and enter it in the plan")
@@ -35,7 +35,8 @@ Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interrupti
         context.message(*path);
         useJar(plan, *path);
     }
-    // Print the connection warnings, because `das-setup check` did not see the downloaded drivers.
+    // Warn about problems with the database connections now. `das-setup check` could not report
+    // those that depend on the JDBC drivers, which have only just been downloaded.
     for (const Issue &issue : validate(plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
             context.message(formatIssue(issue));
@@ -48,30 +49,32 @@ void runBundle(CommandContext &context)
     std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
-    const bool isFull = context.flag(u"--full"_s);
-    if (const Result<> usable = isFull ? checkIsNoFolder(work->source) : Result<>(); !usable)
-        return context.stop(ExitUsage, usable.error());
-    const QList<NodeStart> starts = startsOfBundles(*work);
-    if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
+    const bool wantsFullBundles = context.flag(u"--full"_s);
+    if (const Result<> sourceCheck = wantsFullBundles ? checkIsNoFolder(work->source) : Result<>();
+        !sourceCheck)
+        return context.stop(ExitUsage, sourceCheck.error());
+    const QList<NodeStart> nodeSources = startsOfBundles(*work);
+    if (!addPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
-    const std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
+    const std::optional<PackSurveys> packs = surveyPacks(nodeSources, *work, context);
     if (!packs)
         return;
     const Interruption interruption;
     if (context.flag(u"--fetch-jars"_s)) {
-        if (const Result<> fetched = fetchJars(work->plan, *packs, interruption, context); !fetched)
-            return context.stop(ExitFailure, fetched.error());
+        if (const Result<> fetchResult = fetchJars(work->plan, *packs, interruption, context);
+            !fetchResult)
+            return context.stop(ExitFailure, fetchResult.error());
     }
     printPackWarnings(*work, *packs, context);
     const auto shouldContinue = [&](int /*done*/) { return !interruption.isRequested(); };
-    const Result<WrittenExport> written =
+    const Result<WrittenExport> exportResult =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
-                     isFull ? BundleKind::WholePack : BundleKind::ChangedFiles);
-    if (!written && interruption.isRequested())
-        return context.stop(ExitFailure, written.error());
-    if (!written)
-        return context.stop(written.error());
-    context.printWritten(written->paths, written->notes);
+                     wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
+    if (!exportResult && interruption.isRequested())
+        return context.stop(ExitFailure, exportResult.error());
+    if (!exportResult)
+        return context.stop(exportResult.error());
+    context.printWritten(exportResult->paths, exportResult->notes);
 }
 
 } // namespace

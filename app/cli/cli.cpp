@@ -30,12 +30,12 @@ void addSubcommand(CLI::App &program, const Command &command)
             parser->add_flag(name);
             continue;
         }
-        const bool takesMany =
+        const bool takesMultipleValues =
             option.kind == OptionKind::List || option.kind == OptionKind::Several;
         parser->add_option(name)
             ->required(option.kind == OptionKind::List || option.kind == OptionKind::Required)
-            ->expected(1, takesMany ? -1 : 1)
-            ->allow_extra_args(takesMany);
+            ->expected(1, takesMultipleValues ? -1 : 1)
+            ->allow_extra_args(takesMultipleValues);
     }
 }
 
@@ -53,19 +53,20 @@ void readArguments(const Command &command, const CLI::App &parser, CommandContex
 /// Returns a description of a parse error. Common errors get a translated text instead of CLI11's.
 QString describeParseError(const CLI::App &program, const CLI::Error &error)
 {
-    QStringList unknown;
+    QStringList unknownArguments;
     for (const std::string &word : program.remaining(true))
-        unknown.append(QString::fromStdString(word));
-    if (!unknown.isEmpty())
-        return Text::tr("unknown argument: %1").arg(unknown.join(u' '));
+        unknownArguments.append(QString::fromStdString(word));
+    if (!unknownArguments.isEmpty())
+        return Text::tr("unknown argument: %1").arg(unknownArguments.join(u' '));
     if (program.get_subcommands().empty())
         return Text::tr("a verb is missing");
     const auto isMissing = [](const CLI::Option *option) {
         return option->get_required() && option->count() == 0;
     };
-    const auto missing = program.get_subcommands().front()->get_options(isMissing);
-    if (!missing.empty())
-        return Text::tr("%1 is missing").arg(QString::fromStdString(missing.front()->get_name()));
+    const auto missingOptions = program.get_subcommands().front()->get_options(isMissing);
+    if (!missingOptions.empty())
+        return Text::tr("%1 is missing")
+            .arg(QString::fromStdString(missingOptions.front()->get_name()));
     const QString reason = QString::fromStdString(error.what());
     if (error.get_exit_code() == int(CLI::ExitCodes::ArgumentMismatch))
         return Text::tr("%1 takes one value").arg(reason.section(u':', 0, 0));
@@ -116,7 +117,7 @@ CommandOption jsonOption(const QString &keys)
 
 namespace {
 
-/// Runs the verb that the arguments name, or prints the help, the version or a usage error.
+/// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
 void run(const QStringList &arguments, CommandContext &context)
 {
     CLI::App program("", "das-setup");

@@ -30,7 +30,8 @@ enum ExitCode : int {
     ExitFailure = 3,  ///< Reading or writing failed. Existing files are unchanged.
 };
 
-/// Runs one verb and returns the exit code. The first of `arguments` is the program's name.
+/// Runs one subcommand, such as `check`, and returns the exit code. The first of `arguments` is
+/// the program's name.
 int runCli(const QStringList &arguments, CliStreams streams);
 
 } // namespace das

@@ -23,7 +23,7 @@ struct Completion {
         Folder,
         Choice,     ///< One of `choices`.
         ChoiceList, ///< Several of `choices`, separated by commas.
-        Node,       ///< The ID of a node in the plan that is on the command line.
+        Node,       ///< A node ID from the plan file that the user has already typed.
         NodeFile,   ///< A node ID and a file, in the form NODE=FILE.
         User,       ///< The name of a user on this computer.
     };
@@ -31,8 +31,9 @@ struct Completion {
 
     Kind kind = Kind::Nothing;
     QString suffix = {}; ///< The file extension without the dot, such as "dasplan".
-    /// Returns the words to offer. It is a function because some lists are slow to compute, and
-    /// only the build needs them.
+    /// Returns the words that the shell offers for Kind::Choice and Kind::ChoiceList. This is a
+    /// function because some lists are slow to compute, and only the generator of the completion
+    /// scripts needs them.
     Choices choices = nullptr;
 
     static Completion file(const QString &extension) { return {Kind::File, extension}; }
@@ -56,8 +57,8 @@ struct CommandOption {
     bool isPositional() const { return !name.startsWith(u"--"); }
 };
 
-/// One verb of das-setup, or the command line of the wizard. The parser, the output of --help, the
-/// man pages and the shell completions are all derived from this description.
+/// Describes one verb (subcommand) of das-setup, or the command line of the wizard. The parser,
+/// the output of --help, the man pages and the shell completions all use this description.
 struct Command {
     QString name;
     QString description;  ///< A one-line summary for the list of verbs.

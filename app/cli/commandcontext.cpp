@@ -69,12 +69,12 @@ void CommandContext::printWritten(const QStringList &paths, const QStringList &n
 
 bool CommandContext::write(const QString &path, const QByteArray &bytes)
 {
-    const Result<bool> isOlderKept = writeFileWithBackupCopy(path, bytes);
-    if (!isOlderKept)
-        stop(ExitFailure, isOlderKept.error());
-    else if (*isOlderKept)
+    const Result<bool> hasBackupCopy = writeFileWithBackupCopy(path, bytes);
+    if (!hasBackupCopy)
+        stop(ExitFailure, hasBackupCopy.error());
+    else if (*hasBackupCopy)
         printWritten({path + kBackupCopySuffix});
-    return isOlderKept.has_value();
+    return hasBackupCopy.has_value();
 }
 
 bool CommandContext::isAtTerminal() const
@@ -111,16 +111,16 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
         return std::nullopt;
     }
     const QDir folder = QFileInfo(file).absoluteDir();
-    const auto resolved = [&folder](const QString &path) {
+    const auto toAbsolutePath = [&folder](const QString &path) {
         return path.isEmpty() ? path : QDir::cleanPath(folder.absoluteFilePath(path));
     };
     for (DatabaseConnection &connection : plan->connections)
-        connection.driverJar = resolved(connection.driverJar);
+        connection.driverJar = toAbsolutePath(connection.driverJar);
     for (QString &jar : plan->deploymentSync.clientJars)
-        jar = resolved(jar);
+        jar = toAbsolutePath(jar);
     for (NodePlan &node : plan->nodes)
-        node.snapshot = resolved(node.snapshot);
-    return ClusterWork{*plan, {}, resolved(plan->source), profileById(plan->product), file};
+        node.snapshot = toAbsolutePath(node.snapshot);
+    return ClusterWork{*plan, {}, toAbsolutePath(plan->source), profileById(plan->product), file};
 }
 
 std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext &context)
@@ -178,8 +178,8 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
     PackReads reads;
     PackSurvey survey;
     for (const auto &[node, path] : starts) {
-        const bool isSource = path == work.source && path != node.filesPath();
-        if (isSource ? packs.source.has_value() : packs.homes.contains(path))
+        const bool isProductPack = path == work.source && path != node.filesPath();
+        if (isProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
@@ -188,13 +188,13 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
             survey.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
             survey = surveyPack(reads, *work.profile);
-        if (isSource)
+        if (isProductPack)
             packs.source = survey;
         else
             packs.homes.insert(path, survey);
     }
-    // With Membership::Keep, a node that is built from the product pack still takes its membership
-    // settings from its installation folder, so survey that folder too.
+    // If the plan keeps the existing cluster membership settings, they come from each node's
+    // installation folder. Inspect that folder even if the node is built from the product pack.
     for (const auto &[node, path] : starts) {
         if (work.plan.cluster.membership == Membership::Keep && path == work.source)
             packs.homes.insert(surveyHomes({node.home}, work.plan.product));

@@ -33,9 +33,9 @@ struct CommandContext {
     QString planFile() const { return text(u"PLAN"_s); }
     bool wantsJson() const { return flag(u"--json"_s); }
 
-    /// Prints exactly one line to standard output. Control characters in `line` are neutralized.
+    /// Prints one line to standard output, without control characters that could affect a terminal.
     void print(const QString &line) const;
-    /// Prints exactly one line to standard error. Control characters in `line` are neutralized.
+    /// Prints one line to standard error, without control characters that could affect a terminal.
     void message(const QString &line) const;
     /// Prints several lines to standard output, with control characters neutralized as in print().
     void printText(const QString &lines) const;
@@ -44,11 +44,11 @@ struct CommandContext {
     void printItem(const QString &line, const QJsonObject &object);
     /// Prints the collected items as a JSON array if --json was given.
     void endItems() const;
-    /// Prints the written paths to standard output. The notes, and the paths of older files that
-    /// were renamed, go to standard error.
+    /// Prints the paths of the written files to standard output. Prints `notes`, and the paths of
+    /// the backup copies of replaced files ("NAME~"), to standard error.
     void printWritten(const QStringList &paths, const QStringList &notes = {}) const;
-    /// Writes an output file with writeFileWithBackupCopy(). If that fails, prints the error, sets
-    /// ExitFailure and returns false.
+    /// Writes an output file, and keeps different previous content as "NAME~". If that fails,
+    /// prints the error, sets ExitFailure and returns false.
     bool write(const QString &path, const QByteArray &bytes);
     /// Returns whether the input stream is a terminal, so that the user can be prompted.
     bool isAtTerminal() const;
@@ -78,8 +78,9 @@ std::optional<ClusterWork> loadValidPlan(CommandContext &context);
 std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QString &path,
                                             CommandContext &context);
 
-/// Surveys the product pack and the installation folders that the nodes' files come from. Returns
-/// nothing if openProductPack() fails for one of them.
+/// Inspects the product pack and the installation folders that the nodes' files come from, so
+/// that the plan can be validated against them. Returns nothing if one of them cannot be opened
+/// (see openProductPack()).
 std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const ClusterWork &work,
                                        CommandContext &context);
 

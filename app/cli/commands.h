@@ -8,8 +8,9 @@ namespace das {
 /// Returns all verbs of das-setup, in the order in which the help lists them.
 QList<Command> commands();
 
-/// A new verb needs a file <verb>command.cpp, a line here and a row in cli.cpp. The build generates
-/// its part of the man page and its shell completions.
+// Each of the following functions describes one verb (subcommand). To add a verb, create
+// <verb>command.cpp, declare its function here, and add it to commands() in cli.cpp. The build
+// then generates its man page section and its shell completions.
 Command sampleCommand();
 Command productsCommand();
 Command checkCommand();

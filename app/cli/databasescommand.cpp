@@ -12,7 +12,8 @@ namespace das {
 
 namespace {
 
-/// Returns the password names for the servers on which DAS Setup can create the databases itself.
+/// Returns the names of the passwords that are needed to create the databases. Database servers on
+/// which an administrator must create the databases by hand are left out.
 QStringList passwordNamesForCreation(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan);

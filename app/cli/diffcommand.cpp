@@ -22,8 +22,8 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
             {u"diff"_s, diff.unified}};
 }
 
-/// Prints two diffs for each deployed file: original to deployed, and deployed to current. Only a
-/// file that was edited after the deployment affects the exit code.
+/// Prints two diffs for each deployed file: what the deployment changed in the original file, and
+/// what has been edited since. Only the later edits affect the exit code.
 void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
@@ -79,9 +79,9 @@ void runDiff(CommandContext &context)
     }
     if (context.flag(u"--sides"_s))
         return printDeployedDiffs(selectedNodes(*work, selectedId), context);
-    ClusterWork preview = *work;
-    preview.isPreview = true;
-    QList<NodeStart> starts = startsAsTheyAre(preview);
+    ClusterWork previewWork = *work;
+    previewWork.isPreview = true;
+    QList<NodeStart> starts = startsAsTheyAre(previewWork);
     if (!selectedId.isEmpty())
         starts.removeIf(
             [&selectedId](const NodeStart &start) { return start.node.id != selectedId; });
@@ -90,7 +90,7 @@ void runDiff(CommandContext &context)
         return;
     if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
         return;
-    preview.secrets = work->secrets;
+    previewWork.secrets = work->secrets;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         for (qsizetype i = 0; i < diffs.size(); ++i) {
             if (context.wantsJson())
@@ -112,8 +112,8 @@ void runDiff(CommandContext &context)
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
-    if (const Result<> done = forEachNode(preview, starts, newTask); !done)
-        return context.stop(done.error());
+    if (const Result<> diffResult = forEachNode(previewWork, starts, newTask); !diffResult)
+        return context.stop(diffResult.error());
     printPackWarnings(*work, *packs, context);
     context.endItems();
 }

@@ -26,12 +26,12 @@ QString wrapText(const QString &text, qsizetype column)
     return lines;
 }
 
-QString paragraph(const QString &text)
+QString formatParagraph(const QString &text)
 {
     return text.isEmpty() ? QString() : wrapText(text, 0) + u"\n\n"_s;
 }
 
-QString section(const QString &title, const QList<HelpRow> &rows)
+QString formatSection(const QString &title, const QList<HelpRow> &rows)
 {
     qsizetype width = 0;
     for (const HelpRow &row : rows)
@@ -50,12 +50,12 @@ QString optionSyntax(const CommandOption &option)
     return option.value.isEmpty() ? option.name : option.name + u' ' + option.value;
 }
 
-HelpRow helpRow()
+HelpRow helpOptionRow()
 {
     return {u"-h, --help"_s, Text::tr("Prints this help")};
 }
 
-QString usage(const QString &synopsis)
+QString usageLine(const QString &synopsis)
 {
     return Text::tr("Usage: %1").arg(synopsis) + u"\n\n"_s;
 }
@@ -65,7 +65,7 @@ QString exampleSection(const QStringList &examples)
     QList<HelpRow> rows;
     for (const QString &example : examples)
         rows.append({example, {}});
-    return section(Text::tr("Examples:"), rows);
+    return formatSection(Text::tr("Examples:"), rows);
 }
 
 } // namespace
@@ -138,16 +138,18 @@ QString programHelp(const QList<Command> &commands)
     QList<HelpRow> verbs;
     for (const Command &command : commands)
         verbs.append({command.name, command.description});
-    return usage(u"das-setup VERB ..."_s) +
-           paragraph(Text::tr(
+    return usageLine(u"das-setup VERB ..."_s) +
+           formatParagraph(Text::tr(
                "Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.")) +
-           section(Text::tr("Verbs:"), verbs) + section(Text::tr("First steps:"), firstSteps()) +
-           section(Text::tr("Options:"),
-                   {helpRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
-           section(Text::tr("Environment:"), environmentVariables()) +
-           paragraph(Text::tr("Passwords are read from the --secrets file, the environment or the "
-                              "keyring. If one is missing, the terminal asks for it.")) +
-           section(Text::tr("Exit codes:"), exitCodes()) +
+           formatSection(Text::tr("Verbs:"), verbs) +
+           formatSection(Text::tr("First steps:"), firstSteps()) +
+           formatSection(Text::tr("Options:"),
+                         {helpOptionRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
+           formatSection(Text::tr("Environment:"), environmentVariables()) +
+           formatParagraph(
+               Text::tr("Passwords are read from the --secrets file, the environment or the "
+                        "keyring. If one is missing, the terminal asks for it.")) +
+           formatSection(Text::tr("Exit codes:"), exitCodes()) +
            Text::tr("More: %1").arg(u"das-setup VERB --help, man das-setup\n"_s);
 }
 
@@ -157,12 +159,12 @@ QString verbHelp(const Command &command)
     QList<HelpRow> options;
     for (const CommandOption &option : command.options)
         (option.isPositional() ? positionalRows : options).append(optionRow(option));
-    options.append(helpRow());
-    QString text =
-        usage(verbSynopsis(command)) + paragraph(command.description) + paragraph(command.details);
+    options.append(helpOptionRow());
+    QString text = usageLine(verbSynopsis(command)) + formatParagraph(command.description) +
+                   formatParagraph(command.details);
     if (!positionalRows.isEmpty())
-        text += section(Text::tr("Arguments:"), positionalRows);
-    text += section(Text::tr("Options:"), options);
+        text += formatSection(Text::tr("Arguments:"), positionalRows);
+    text += formatSection(Text::tr("Options:"), options);
     return text + exampleSection(command.examples).chopped(1);
 }
 

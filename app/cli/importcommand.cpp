@@ -33,7 +33,8 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
     context.endItems();
 }
 
-/// Asks the user the import's pending question. Returns false if the user declines or cannot be
+/// Asks the user for what the SSH import needs to continue: trust in new host keys, permission to
+/// sign in to more hosts, or a sudo password. Returns false if the user declines or cannot be
 /// asked.
 bool answerQuestion(RemoteImport &remote, const CommandContext &context)
 {
@@ -108,7 +109,8 @@ void runImport(CommandContext &context)
         (isSshAddress(word) && !QFileInfo::exists(word) ? addresses : paths).append(word);
     const QString file = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
-    // Without --out, keep the snapshot folder, because the printed plan refers to the files in it.
+    // The folder holds copies of the nodes' configuration files. Without --out it must be kept,
+    // because the plan that is printed refers to those copies.
     const auto removeSnapshots =
         qScopeGuard([&] { return file.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =

@@ -88,8 +88,8 @@ Result<> readSecretsFile(const QString &path, Secrets &secrets)
     return {};
 }
 
-/// Adds the passwords in `names` that `secrets` lacks from the keyring. All requests are sent
-/// together, so that a locked keyring prompts the user only once.
+/// Looks up in the keyring each password in `names` that `secrets` does not contain yet. All
+/// requests are sent together, so that a locked keyring prompts the user only once.
 void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
                      const CommandContext &context, Secrets &secrets)
 {
@@ -131,8 +131,9 @@ std::optional<QString> promptForPassword(const QString &name, const CommandConte
 
 namespace {
 
-/// Returns whether to prompt for an optional password. There is no prompt if each database is a
-/// database user (schema), because such users usually share one password.
+/// Returns whether to prompt for the optional password `name`. Returns false for a database on a
+/// server such as Oracle, where each database is a user (schema), because those users usually all
+/// have the same password.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &shared) {

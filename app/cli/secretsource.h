@@ -19,7 +19,8 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
 bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &context,
                 const QStringList &optional = {});
 
-/// Calls addSecrets() for all passwords of the plan. With `areOptional`, any of them may be absent.
+/// Collects all passwords of the plan with addSecrets(). If `areOptional` is true, a missing
+/// password is not an error.
 bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context);
 
 /// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.

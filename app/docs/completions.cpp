@@ -23,8 +23,8 @@ QString quotedWords(QStringList words)
     return words.join(u' ');
 }
 
-/// Returns the call of the template's function that completes a value, or an empty string if there
-/// is nothing to offer. The templates of all shells define the same functions.
+/// Returns the shell code that completes an option's value, such as "_das_setup_files dasplan", or
+/// an empty string if there is nothing to offer. The same code works in bash, zsh and fish.
 QString completionCall(const Program &program, const Completion &completion)
 {
     const QString prefix = shellFunctionPrefix(program);
@@ -49,12 +49,12 @@ QString completionCall(const Program &program, const Completion &completion)
     return {};
 }
 
-/// Returns the branches of the bash template's `case` for one command. `verb` is the pattern for
-/// the part of the key before the colon.
+/// Returns the `case` branches of the bash completion script for one command. Each branch has the
+/// form "VERB:OPTION) CALL ;;", and `verb` is the shell pattern that is written for VERB.
 QString bashBranches(const Program &program, const QString &verb, const Command &command,
                      const QList<InfoOption> &infoOptions)
 {
-    const QString branch = u"    %1:%2) %3 ;;\n"_s;
+    const QString branchFormat = u"    %1:%2) %3 ;;\n"_s;
     QString branches;
     QStringList names;
     for (const CommandOption &option : command.options) {
@@ -62,26 +62,26 @@ QString bashBranches(const Program &program, const QString &verb, const Command 
         if (!option.isPositional())
             names.append(name);
         if (option.kind != OptionKind::Flag)
-            branches += branch.arg(verb, name, completionCall(program, option.completion));
+            branches += branchFormat.arg(verb, name, completionCall(program, option.completion));
     }
     for (const InfoOption &option : infoOptions)
         names.append(option.name);
     const QString offerNames = shellFunctionPrefix(program) + u"_words "_s + quotedWords(names);
-    return branches + branch.arg(verb, u"options"_s, offerNames);
+    return branches + branchFormat.arg(verb, u"options"_s, offerNames);
 }
 
 QString zshDescription(const QString &help)
 {
     QString text = firstSentence(help);
-    for (const QChar special : u"\\[]:"_s)
-        text.replace(special, u"\\"_s + special);
+    for (const QChar specialCharacter : u"\\[]:"_s)
+        text.replace(specialCharacter, u"\\"_s + specialCharacter);
     return u'[' + text + u']';
 }
 
 /// Returns the specification of an option for zsh's _arguments; see zshcompsys(1).
 QString zshSpecification(const Program &program, const CommandOption &option)
 {
-    // In braces, zsh runs the call as it is. Otherwise it inserts options for compadd.
+    // The braces around the call make zsh run it unchanged, without adding options for compadd.
     const QString call = completionCall(program, option.completion);
     const QString action = call.isEmpty() ? QString() : u'{' + call + u'}';
     if (option.isPositional()) {
@@ -91,9 +91,9 @@ QString zshSpecification(const Program &program, const CommandOption &option)
     const QString description = zshDescription(option.help);
     if (option.kind == OptionKind::Flag)
         return option.name + description;
-    const QString form =
+    const QString specificationFormat =
         option.kind == OptionKind::Several ? u"*%1%2:*-*:%3:%4"_s : u"%1=%2:%3:%4"_s;
-    return form.arg(option.name, description, option.value, action);
+    return specificationFormat.arg(option.name, description, option.value, action);
 }
 
 /// Returns the arguments of zsh's _arguments for one command, each on a continuation line.
@@ -115,19 +115,20 @@ QString zshArguments(const Program &program, const Command &command,
     return arguments;
 }
 
-/// Returns fish's rules for one command. `complete` is the start of each rule.
-QString fishCommandRules(const Program &program, const QString &complete, const Command &command,
+/// Returns the fish shell's `complete` commands for the options of `command`, one per line. Each
+/// line starts with `linePrefix`.
+QString fishCommandRules(const Program &program, const QString &linePrefix, const Command &command,
                          const QList<InfoOption> &infoOptions)
 {
     QString rules;
     for (const InfoOption &option : infoOptions) {
-        rules += complete + u" -l "_s + option.name.sliced(2);
+        rules += linePrefix + u" -l "_s + option.name.sliced(2);
         if (!option.shortName.isEmpty())
             rules += u" -s "_s + option.shortName.sliced(1);
         rules += u" -d "_s + shellQuoted(firstSentence(option.help)) + u'\n';
     }
     for (const CommandOption &option : command.options) {
-        rules += complete;
+        rules += linePrefix;
         if (!option.isPositional()) {
             rules += u" -l "_s + option.name.sliced(2);
             rules += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;

@@ -70,7 +70,8 @@ Document wizardManPage(const Program &program)
              {u"EXAMPLES"_s, manExamples(program.command.examples)}}};
 }
 
-/// The file names are those under which each shell looks for the completion of a program.
+/// Returns the completion scripts of `program` for bash, zsh and fish. Each script has the file
+/// name under which its shell looks for it.
 QList<Document> completions(const Program &program)
 {
     const QString name = program.command.name;
@@ -91,7 +92,7 @@ Result<> writeDocument(const Document &document, const QString &templateFolder,
         return tl::unexpected(source.error());
     QString content = QString::fromUtf8(*source);
     for (const auto &[name, text] : document.texts.asKeyValueRange()) {
-        // The line of the placeholder has its own line break.
+        // Drop the text's final line break, because the template has one after the placeholder.
         content.replace(u'@' + name + u'@', text.endsWith(u'\n') ? text.chopped(1) : text);
     }
     QSaveFile file(outputFolder + u'/' + document.fileName);

@@ -6,14 +6,14 @@ namespace das {
 
 namespace {
 
-/// Returns `text` as one line of roff. A part in `backticks` becomes bold.
+/// Returns `text` as one line of roff, the markup of man pages. Text in `backticks` becomes bold.
 QString roffLine(QString text)
 {
     static const QRegularExpression code(u"`([^`]*)`"_s);
     text.replace(u'\\', uR"(\e)"_s).replace(u'-', uR"(\-)"_s).replace(code, uR"(\fB\1\fR)"_s);
-    // A line that begins with a full stop or an apostrophe would be a request.
-    const bool isRequest = text.startsWith(u'.') || text.startsWith(u'\'');
-    return (isRequest ? uR"(\&)"_s : QString()) + text + u'\n';
+    // roff would read a line that begins with a full stop or an apostrophe as a formatting command.
+    const bool looksLikeRoffCommand = text.startsWith(u'.') || text.startsWith(u'\'');
+    return (looksLikeRoffCommand ? uR"(\&)"_s : QString()) + text + u'\n';
 }
 
 QString boldLine(const QString &text)
@@ -68,10 +68,10 @@ QString manList(const QList<HelpRow> &rows)
     return lines;
 }
 
-QString manExamples(const QStringList &calls)
+QString manExamples(const QStringList &commandLines)
 {
     QString lines = u".EX\n"_s;
-    for (const QString &call : calls)
+    for (const QString &call : commandLines)
         lines += roffLine(call);
     return lines + u".EE\n"_s;
 }

@@ -7,18 +7,18 @@ namespace das {
 /// An option that prints information and exits, such as --help. The parsers provide these options
 /// themselves, so they are not in the command table.
 struct InfoOption {
-    QString name;      ///< Such as "--help".
-    QString shortName; ///< Such as "-h". Empty if there is none.
+    QString name;      ///< The long option name, such as "--help".
+    QString shortName; ///< The short option name, such as "-h". Empty if there is none.
     QString help;
 };
 
-/// The whole command line of one program.
+/// Describes the options and subcommands of a program, for its man page and shell completions.
 struct Program {
-    /// The program's name and the options that need no verb.
+    /// The program's name and its global options, which do not belong to a subcommand.
     Command command;
     QList<InfoOption> infoOptions;
     QList<Command> verbs = {};
-    QList<InfoOption> verbInfoOptions = {}; ///< The info options that every verb accepts.
+    QList<InfoOption> verbInfoOptions = {}; ///< Options of every verb, such as --help.
 };
 
 } // namespace das
