@@ -6,14 +6,14 @@ namespace das {
 
 namespace {
 
-/// DB2 has no DatabaseType, but its connection pools still need a validation
-/// query that DB2 accepts.
+/// The prefix of DB2's JDBC URLs. DB2 is not among the supported database types, but a DB2
+/// datasource must still be recognized so that it gets a validation query that DB2 accepts.
 constexpr auto kDb2Scheme = "jdbc:db2:"_L1;
 constexpr auto kDb2ValidationQuery = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
 
 /// A database together with the JDBC URL and user that one node uses to connect to it.
 struct NodeDatabase {
-    QString key; ///< The purpose key, such as "users" or "local".
+    QString key; ///< Identifies what the database is used for, such as "users" or "local".
     Database database;
     QString url;
     QString user;
@@ -37,10 +37,10 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
     return databases;
 }
 
-/// Returns the name of the flag that allows storing the database's password in Secure Vault. The
-/// flag depends on the kind of database, because Spark's executors read some
-/// passwords without the vault.
-QString vaultFlagOf(TableSource tables)
+/// Returns the name of the template flag, such as "vault.coversStores", that is true if this kind
+/// of database may have its password in Secure Vault. The kinds differ because Spark's executors
+/// read some passwords without the vault.
+QString vaultFlagName(TableSource tables)
 {
     if (tables == TableSource::Product || tables == TableSource::Manual)
         return u"vault.coversStores"_s;
@@ -60,8 +60,8 @@ QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &sourc
 }
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
-/// Returns an empty string if the user of the first connection changes and
-/// no password was supplied.
+/// Returns an empty string if the datasource gets another user on the plan's first database
+/// connection and no password was supplied.
 std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const ClusterPlan &plan,
                                        const Secrets &secrets, const DatasourceInfo &source)
 {
@@ -69,8 +69,8 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
     if (secrets.contains(ownPasswordName))
         return secrets.value(ownPasswordName);
     const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
-    // The connection's password may serve all users of a server, but a different user that the
-    // datasource already signs in with keeps its existing password.
+    // A datasource that already signs in as its own user, rather than as the user of the plan's
+    // database connection, keeps its existing password.
     const bool isUserChanged = effectiveUser(source.url, source.user) != nodeDatabase.user &&
                                (nodeDatabase.hasNodeUrl || nodeDatabase.database.url.isEmpty());
     const bool isNodeUrlUnchanged =
@@ -81,9 +81,9 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
     return password || !isUserChanged || &connection != &plan.connection() ? password : QString();
 }
 
-/// Adds the password and Secure Vault facts of a datasource. An already encrypted vault gets no new
-/// alias, because its plain-text password would make the next start fail
-/// (facts: vault, ciphertool.sh).
+/// Adds the template variables for a datasource's password and its Secure Vault alias. A vault that
+/// is already encrypted gets no new alias, because the new plain-text password would make the
+/// server fail to start (facts: vault, ciphertool.sh).
 void addPasswordFacts(Facts &facts, const NodeDatabase &nodeDatabase, const DatasourceInfo &source,
                       std::optional<QString> password)
 {
@@ -93,17 +93,17 @@ void addPasswordFacts(Facts &facts, const NodeDatabase &nodeDatabase, const Data
     if (!source.variable.isEmpty())
         password.reset();
     const bool hasAlias = !source.alias.isEmpty();
-    const bool getsAlias =
+    const bool needsNewAlias =
         !hasAlias && source.variable.isEmpty() &&
-        facts.satisfies(vaultFlagOf(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
-    const bool isInVault = getsAlias || (hasAlias && facts.satisfies(u"vault.isOn"_s));
+        facts.satisfies(vaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
+    const bool isInVault = needsNewAlias || (hasAlias && facts.satisfies(u"vault.isOn"_s));
     facts.texts[nodeDatabase.key + u".alias"_s] =
         hasAlias ? source.alias : u"Datasources.%1.Configuration.Password"_s.arg(source.name);
     facts.texts[nodeDatabase.key + u".password"_s] =
         isInVault ? kVaultPasswordPlaceholder : password.value_or(QString());
     facts.texts[nodeDatabase.key + u".plainPassword"_s] = password.value_or(QString());
     facts.flags[nodeDatabase.key + u".hasPassword"_s] = password.has_value();
-    facts.flags[nodeDatabase.key + u".getsAlias"_s] = getsAlias;
+    facts.flags[nodeDatabase.key + u".getsAlias"_s] = needsNewAlias;
     facts.flags[nodeDatabase.key + u".isInVault"_s] = isInVault;
 }
 
@@ -127,14 +127,14 @@ void addDatasourceFacts(Facts &facts, const NodeDatabase &nodeDatabase,
     facts.texts[key + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
     facts.texts[key + u"validationQuery"_s] = isDb2 ? kDb2ValidationQuery : type.validationQuery;
     facts.flags[key + u"isPlanned"_s] = nodeDatabase.isPlanned && source.file.isEmpty();
-    // The original validation query works with MySQL, so replace a query only
-    // for a new server type.
+    // Replace the connection pool's validation query only if the database type changes. The query
+    // in the original files already works with MySQL.
     facts.flags[key + u"needsQuery"_s] =
         isDb2 ? !source.url.startsWith(kDb2Scheme)
               : currentType != &type && (currentType != nullptr || !isMySql(type));
-    // Apply the SQL Server and PostgreSQL corrections only when a datasource moves to that server
-    // type. An existing database already has its tables, and its server may be
-    // too old for the corrections.
+    // The profiles contain workarounds for SQL Server and PostgreSQL. Enable them only when a
+    // datasource switches to that database type: an existing database already has its tables, and
+    // its server may be too old for the workarounds.
     const bool isTypeChanged = nodeDatabase.isPlanned && currentType != &type;
     const bool isRecordStore = nodeDatabase.tables == TableSource::Product;
     facts.flags[u"spark.comesToSqlServer"_s] |=
@@ -144,8 +144,8 @@ void addDatasourceFacts(Facts &facts, const NodeDatabase &nodeDatabase,
         isTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
 }
 
-/// Adds the facts of a remote registry instance. Its cacheId is exactly "user@URL" of its
-/// datasource (facts: registry, cacheid).
+/// Adds the template variables for a <remoteInstance> element of registry.xml. The element's
+/// cacheId is exactly "user@URL" of its datasource (facts: registry, cacheid).
 void addRegistryInstanceFacts(Facts &facts, const QString &key,
                               const RegistryInstanceInfo &instance)
 {
@@ -205,7 +205,7 @@ QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &
     const Facts facts = flagFactsFor(profile, plan, analyzer);
     QStringList files;
     for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.isNeededBy(plan) && !facts.satisfies(vaultFlagOf(shared.tables)) &&
+        if (shared.isNeededBy(plan) && !facts.satisfies(vaultFlagName(shared.tables)) &&
             !files.contains(shared.datasourceFile))
             files.append(shared.datasourceFile);
     }

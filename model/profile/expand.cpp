@@ -9,15 +9,17 @@ namespace {
 QStringList splitAtPlaceholders(const QString &text)
 {
     QStringList parts;
-    qsizetype consumed = 0;
-    for (qsizetype start = text.indexOf(u"${"); start >= 0; start = text.indexOf(u"${", consumed)) {
+    qsizetype literalStart = 0;
+    for (qsizetype start = text.indexOf(u"${"); start >= 0;
+         start = text.indexOf(u"${", literalStart)) {
         const qsizetype end = text.indexOf(u'}', start);
         if (end < 0)
             break;
-        parts << text.sliced(consumed, start - consumed) << text.sliced(start + 2, end - start - 2);
-        consumed = end + 1;
+        parts << text.sliced(literalStart, start - literalStart)
+              << text.sliced(start + 2, end - start - 2);
+        literalStart = end + 1;
     }
-    return parts << text.mid(consumed);
+    return parts << text.mid(literalStart);
 }
 
 QString joinWithValues(const QStringList &parts, const Facts &facts, const TextMap &item,

@@ -14,10 +14,9 @@ namespace {
 /// Returns the taskServerCount for tasks-config.xml. A server finishes starting only when this many
 /// nodes offer each kind of task (facts: clustering, task servers).
 ///
-/// The result is the default of 2 if receivers and analyzers each start at
-/// least in pairs, otherwise
-/// 1. An analyzer that is also a receiver starts in the first step of startOrder(), and must not
-/// wait for an analyzer of the next step.
+/// Returns the default of 2 if at least two receivers start together and at least two analyzers
+/// start together, and 1 otherwise. For example, a single node with both roles starts before the
+/// other analyzers, so it must not wait for them.
 int taskServerCount(const ClusterPlan &plan)
 {
     const auto countNodesWith = [&plan](Roles roles) {
@@ -51,12 +50,12 @@ bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &currentNode,
            listedMembers.isEmpty();
 }
 
-/// Adds each setting of `part` as a text, such as "spark.masterCount", and as a flag of the same
-/// name. The flag is false if the value is empty, 0 or false.
-void addSettings(Facts &facts, QLatin1StringView prefix, const auto &part)
+/// Adds a template variable, such as "spark.masterCount", for each setting in one section of the
+/// plan. Also adds a flag of the same name, which is false if the value is empty, 0 or false.
+void addSettings(Facts &facts, QLatin1StringView prefix, const auto &planSection)
 {
-    for (const Setting &setting : settingsOf(part)) {
-        const QVariant value = setting.accessor.read(&part);
+    for (const Setting &setting : settingsOf(planSection)) {
+        const QVariant value = setting.accessor.read(&planSection);
         const QString key = prefix + u'.' + setting.key;
         facts.texts[key] = valueToText(value);
         const bool isNumber = value.typeId() == QMetaType::Bool || value.typeId() == QMetaType::Int;
@@ -64,7 +63,8 @@ void addSettings(Facts &facts, QLatin1StringView prefix, const auto &part)
     }
 }
 
-/// Adds the facts that let profiles preserve the existing configuration of an installation folder.
+/// Adds the template variables that describe the existing configuration of an installation folder,
+/// so that a profile can preserve that configuration.
 void addHomeFacts(Facts &facts, const HomeNames &names, int taskServers)
 {
     facts.texts[u"hbase.source"_s] = names.hbaseSource;
@@ -87,7 +87,8 @@ void addHomeFacts(Facts &facts, const HomeNames &names, int taskServers)
         modes.append({{u"item.name"_s, mode}});
 }
 
-/// Returns a list item for a file to copy. `planKey` is the plan key of the setting that names it.
+/// Returns the template variables for one file that is copied to the nodes. `planKey` identifies
+/// the plan setting that names the file, such as "deploymentSync/clientJars".
 TextMap fileToCopy(const QString &path, const QString &planKey)
 {
     return {{u"item.path"_s, path},
@@ -141,8 +142,9 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
     const ProductTraits &traits = profile.traits;
     // Only analyzers read spark-defaults.conf (facts: spark, settings).
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
-    // In most versions, Spark's executors read the analytics datasources without Secure Vault.
-    // Except in API Manager Analytics 2.0.0, they do receive the decrypted statistics password
+    // In most versions, Spark's executors cannot use Secure Vault, so the passwords of the
+    // analytics datasources must stay in plain text. The statistics password can be in the vault,
+    // because they receive it decrypted, except in API Manager Analytics 2.0.0
     // (facts: vault, spark).
     const bool hasVault = plan.cluster.secureVault;
     const bool vaultCoversStores = hasVault && (traits.executorsReadVault || !runsSpark);
@@ -211,8 +213,8 @@ Facts NodeFactsBuilder::forNode(const NodePlan &node) const
     QList<TextMap> &flags = facts.lists[u"launcher.flags"_s];
     for (const QString &flag : startFlags(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
-    // In the minimum HA pattern, a node's member list includes the node itself.
-    // Otherwise it does not.
+    // A node's list of cluster members includes the node itself only in the minimum
+    // high-availability deployment pattern.
     QList<TextMap> &members = facts.lists[u"cluster.members"_s];
     for (qsizetype i = 0; i < m_members.size(); ++i) {
         if (isWellKnown(m_plan, m_plan.nodes[i]) &&

@@ -1,9 +1,10 @@
 #pragma once
 
 /// \file
-/// Computes the "facts" of a node: the named values that a profile uses in its ${name} placeholders
-/// and `when` conditions. change/ expands a profile's edits with them, and import/ compares them
-/// with existing files. They are unrelated to the documented product facts in productfacts.h.
+/// Computes the template variables of a node, called "facts" in the code. A product profile uses
+/// them in its ${name} placeholders and `when` conditions. change/ fills them into the profile's
+/// rules for editing configuration files, and import/ compares them with existing files. They are
+/// unrelated to the documented product behaviour in productfacts.h.
 #include "plan/secrets.h"
 #include "profile/homenames.h"
 
@@ -15,14 +16,14 @@ inline const QString kVaultPasswordPlaceholder = u"password"_s;
 
 using TextMap = QMap<QString, QString>;
 
-/// The named values that a profile can use for one node.
+/// The template variables that a product profile can use for one node.
 struct Facts {
     /// The values of the ${name} placeholders, keyed by name.
     TextMap texts = {};
     /// The boolean values that `when` conditions test, keyed by name.
     QMap<QString, bool> flags = {};
-    /// The lists that `for-each` iterates over.
-    /// The placeholder names of an item start with "item.".
+    /// The lists that a profile's `for-each` attribute can iterate over, keyed by name. Each item
+    /// supplies placeholders such as ${item.path}.
     QMap<QString, QList<TextMap>> lists = {};
 
     /// Returns true if every term of `condition` is true. The terms are space-separated flag names,
@@ -30,14 +31,15 @@ struct Facts {
     bool satisfies(const QString &condition) const;
 };
 
-/// Builds the Facts of any number of nodes whose installation folders have the same HomeNames. The
-/// facts that all nodes share are computed only once. The constructor's arguments must outlive it.
+/// Builds the template variables for nodes whose installation folders have the same datasource
+/// names and settings (HomeNames). Variables that are equal for all nodes are computed only once.
+/// The constructor's arguments must outlive the builder.
 class NodeFactsBuilder {
 public:
     NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
                      const HomeNames &names);
 
-    /// Returns all facts for `node`.
+    /// Returns all template variables for `node`.
     Facts forNode(const NodePlan &node) const;
 
 private:
@@ -46,18 +48,19 @@ private:
     const Secrets &m_secrets;
     const HomeNames &m_names;
     Facts m_sharedFacts;
-    QList<TextMap> m_members; ///< The address and cluster port of each node, in plan order.
+    QList<TextMap> m_members; ///< The address and Hazelcast port of each node, in plan order.
 };
 
-/// Returns the facts of a node that starts from the original files. They contain no passwords.
+/// Returns the template variables for a node that is built from the unchanged product pack. They
+/// contain no passwords.
 Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
-/// Returns only the flags that depend on the product, the plan's modes and the node's roles. This
-/// is much cheaper than factsFor() for a plan with many nodes.
+/// Returns only the boolean template variables that depend on the product, the cluster-wide
+/// settings and the node's roles. This is much cheaper than factsFor() for a plan with many nodes.
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
-/// Returns example facts that contain every name, with at least one item in each list. The profile
-/// reader uses them to reject unknown names.
+/// Returns every template variable with an example value, and at least one item in each list. The
+/// profile reader uses the result to reject unknown variable names.
 const Facts &factsWithAllNames();
 
 /// Returns the names of all ${name} placeholders in `text`.
@@ -66,15 +69,15 @@ QStringList placeholdersIn(const QString &text);
 /// Returns `text` with each ${name} placeholder replaced by its value. Unknown names become empty.
 QString fillPlaceholders(const QString &text, const Facts &facts);
 
-/// Returns the edits of `file` whose conditions `facts` satisfy, with their placeholders replaced.
+/// Returns the changes to make to one configuration file: the edit rules of `file` whose conditions
+/// are true, with their ${name} placeholders replaced by the values in `facts`.
 ///
 /// Values inside XML fragments are escaped here. All other values remain plain text, because the
 /// editor for the file's format escapes them.
 QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts);
 
-/// Adds the facts about each datasource, prefixed with its purpose ("users.url",
-/// "users.isPlanned"), and about the registry mounts.
-/// `facts` must already contain the "vault.*" flags.
+/// Adds the template variables for each datasource, such as "users.url" and "users.isPlanned", and
+/// for the registry mounts. `facts` must already contain the "vault.*" flags.
 void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                       const Secrets &secrets, const HomeNames &names);
 

@@ -14,8 +14,8 @@ struct DatasourceInfo {
     QString jndiName;
     /// The currently configured JDBC URL. Empty in the result of stockNames().
     QString url = {};
-    /// The name of the file that defines the datasource. In HomeNames::sources, it is set only if
-    /// that file is not the one that the profile edits.
+    /// The name of the file that defines the datasource. In HomeNames::sources, it is empty if the
+    /// datasource is in the file where the product profile expects it.
     QString file = {};
     /// The currently configured database user.
     QString user = {};
@@ -34,8 +34,8 @@ struct RegistryInstanceInfo {
     bool hasCacheId = true;
 };
 
-/// The names and existing settings of an installation folder that the plan does not specify. Edits
-/// use these names, so that a manually configured installation keeps its own naming.
+/// The datasource names and other existing settings of an installation folder that the plan does
+/// not specify. A deployment reuses them, so that a manually configured server keeps its names.
 struct HomeNames {
     /// The datasources, keyed by purpose, such as "local" or "users".
     QMap<QString, DatasourceInfo> sources;
@@ -50,14 +50,15 @@ struct HomeNames {
     RegistryInstanceInfo configRegistry;
     /// The ID of the instance that is mounted at /_system/config if both mounts share a database.
     QString configMountInstance;
-    /// The names of the record stores that already have a shared datasource separate from that of
-    /// EVENT_STORE. Their configuration is left unchanged.
+    /// The analytics record stores, such as "EVENT_STORE_WO", that already have their own
+    /// cluster-wide datasource instead of that of EVENT_STORE. A deployment leaves them unchanged.
     QSet<QString> preservedStores;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
     QHash<QString, qint64> members;
-    /// The enabled event processor modes that precede the HA mode in event-processor.xml.
+    /// The names of the enabled <mode> elements that come before the high-availability mode in
+    /// event-processor.xml.
     QStringList modesBeforeHa;
     /// True if clustering is enabled or a custom membership scheme is configured.
     bool hasMemberDiscovery = false;
@@ -77,15 +78,15 @@ struct HomeNames {
     bool hasOffsetOption = false;
     /// True if the node already runs the event processor as a high-availability (HA) worker.
     bool isInHa = false;
-    /// True if the event processor is in HA mode but is not a worker
+    /// True if the event processor is in high-availability mode as a presenter, not as a worker
     /// (facts: event processing, modes).
     bool isPresenter = false;
     /// The value of carbon.spark.master to use if the plan names no external Spark cluster.
     QString sparkMaster;
 };
 
-/// Returns the names in the original files, and the default names of the datasources and registry
-/// instances that a profile adds to them.
+/// Returns the datasource and registry names for a node that is built from the unchanged product
+/// pack, including default names for those that a deployment adds.
 HomeNames stockNames(const ProductProfile &profile);
 
 } // namespace das

@@ -11,8 +11,8 @@ namespace das {
 namespace {
 
 /// The default Hazelcast port in axis2.xml (facts: clustering, port).
-constexpr int kStockPort = 4000;
-constexpr int kMaxOffset = 1000;
+constexpr int kDefaultHazelcastPort = 4000;
+constexpr int kMaxPortOffset = 1000;
 
 } // namespace
 
@@ -77,7 +77,7 @@ std::optional<int> FreePorts::findFreeClusterPort(qsizetype index) const
     QSet<int> usedPorts = portsOfOtherNodesOnHost(index);
     for (const EffectivePort &port : portsOf(node).sliced(1))
         usedPorts.insert(port.number);
-    int number = isPort(node.port) ? node.port : kStockPort;
+    int number = isPort(node.port) ? node.port : kDefaultHazelcastPort;
     while (usedPorts.contains(number))
         ++number;
     return isPort(number) ? std::optional(number) : std::nullopt;
@@ -87,13 +87,13 @@ std::optional<int> FreePorts::findFreeOffset(qsizetype index) const
 {
     const QSet<int> usedPorts = portsOfOtherNodesOnHost(index);
     NodePlan node = m_plan.nodes[index];
-    for (node.portOffset = stockOffset(); node.portOffset <= kMaxOffset; ++node.portOffset) {
+    for (node.portOffset = stockOffset(); node.portOffset <= kMaxPortOffset; ++node.portOffset) {
         QSet<int> nodePorts;
         const auto isFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // Ignore collisions of the cluster port, which comes first.
-            // No port offset can resolve them.
+            // The first port is the Hazelcast port. Allow it to collide with another node's port,
+            // because no port offset can change it.
             return !isDuplicate && isPort(port.number) &&
                    (nodePorts.size() == 1 || !usedPorts.contains(port.number));
         };
@@ -105,12 +105,13 @@ std::optional<int> FreePorts::findFreeOffset(qsizetype index) const
 
 void FreePorts::assignPorts(NodePlan &node)
 {
-    node.port = kStockPort;
+    node.port = kDefaultHazelcastPort;
     node.portOffset = stockOffset();
     m_plan.nodes.append(node);
     const qsizetype index = m_plan.nodes.size() - 1;
     NodePlan &addedNode = m_plan.nodes[index];
-    // Ports that ignore the port offset collide at every offset. In that case, keep the default.
+    // Keep the default offset if no offset is free, which happens when the colliding ports are
+    // not affected by the port offset.
     addedNode.portOffset = findFreeOffset(index).value_or(node.portOffset);
     addedNode.port = findFreeClusterPort(index).value_or(node.port);
     node = addedNode;

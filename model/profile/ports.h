@@ -19,11 +19,11 @@ inline bool isPort(int number)
 
 /// A port that a node of the plan opens, with its final number.
 struct EffectivePort {
-    /// The ID of the PortTemplate, or "hazelcast" for the cluster port.
+    /// The ID of the port in the product profile, or "hazelcast" for the Hazelcast port.
     QString id;
     /// The port number, including the node's port offset if `followsOffset` is true.
     int number = 0;
-    /// Names who connects to the port, with the keywords of PortTemplate::usedBy.
+    /// Who connects to the port, such as "cluster" or "clients". See PortTemplate::usedBy.
     QString audience;
     /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
     QString description;
@@ -32,26 +32,26 @@ struct EffectivePort {
     bool operator==(const EffectivePort &) const = default;
 };
 
-/// Returns all ports that the node opens: first the cluster port, then the others in profile order.
+/// Returns all ports that the node opens: the Hazelcast port, then the ports of the profile.
 QList<EffectivePort> effectivePorts(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node);
 
 /// Tracks the ports that the nodes of a plan open on each host, and finds free ones
-/// (facts: ports, port list). If the profile is null, only the cluster ports are considered.
+/// (facts: ports, port list). If the profile is null, only the Hazelcast ports are considered.
 class FreePorts {
 public:
     FreePorts(ClusterPlan plan, const ProductProfile *profile);
 
     /// Returns effectivePorts() for `node`, using a cache shared by all nodes with the same roles.
     QList<EffectivePort> portsOf(const NodePlan &node) const;
-    /// Returns the first free cluster port on the host of the node at `index`, starting at its
+    /// Returns the first free Hazelcast port on the host of the node at `index`, starting at its
     /// configured port. Returns std::nullopt if no port up to 65535 is free.
     std::optional<int> findFreeClusterPort(qsizetype index) const;
     /// Returns the smallest port offset, starting at the product's default, at which the ports of
     /// the node at `index` collide with no port on its host.
     /// Returns std::nullopt if none up to 1000 fits.
     std::optional<int> findFreeOffset(qsizetype index) const;
-    /// Assigns the default or next free cluster port and port offset to a new node. The node is
+    /// Assigns the default or next free Hazelcast port and port offset to a new node. The node is
     /// remembered, so that later nodes on the same host get different ports.
     void assignPorts(NodePlan &node);
 
@@ -61,8 +61,8 @@ private:
 
     ClusterPlan m_plan;
     const ProductProfile *m_profile;
-    /// The ports at port offset 0, keyed by a number that encodes the roles
-    /// and the HA worker state.
+    /// Caches a node's ports at port offset 0. The key encodes the node's roles and whether it is a
+    /// high-availability worker, because those determine the ports.
     mutable QHash<int, QList<EffectivePort>> m_portCache;
 };
 

@@ -16,8 +16,8 @@ namespace das {
 
 namespace {
 
-/// Parses a Markdown page into facts. The page starts with "# Topic", and each "## Heading" section
-/// becomes one fact.
+/// Parses a Markdown page of product documentation, which starts with "# Topic". Appends one
+/// ProductFact to `facts` for each "## Heading" section.
 void appendFactsOfPage(const QString &page, QList<ProductFact> &facts)
 {
     const QStringList parts = page.split(u"\n## "_s);
@@ -50,7 +50,7 @@ const QList<ProductFact> &productFacts()
     return facts;
 }
 
-const ProductFact *productFact(QStringView name)
+const ProductFact *findProductFact(QStringView name)
 {
     const QList<ProductFact> &facts = productFacts();
     const auto found = std::ranges::find(facts, name, &ProductFact::name);

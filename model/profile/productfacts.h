@@ -13,10 +13,11 @@ struct ProductFact {
     QString text; ///< The section's text in Markdown. Its last paragraph gives the sources.
 };
 
-/// Returns all product facts, ordered by page and then by their position on the page.
+/// Returns all documented product behaviour in resources/facts/, ordered by page and section.
 const QList<ProductFact> &productFacts();
 
-/// Returns the product fact called `name`, or nullptr if there is none.
-const ProductFact *productFact(QStringView name);
+/// Returns the documentation section called `name`, such as "clustering, members", or nullptr if
+/// there is none.
+const ProductFact *findProductFact(QStringView name);
 
 } // namespace das

@@ -1,10 +1,10 @@
 #pragma once
 
 /// \file
-/// A product profile describes one supported product version: its folders, its ports, and every
-/// edit that turns the original files into a cluster node. Profiles are read from
-/// resources/profiles/. change/ applies their edits, and pack/ and import/
-/// use them to read existing settings.
+/// A product profile describes one supported product version: its folders, its ports, and the
+/// rules for editing its configuration files so that it becomes a cluster node. Profiles are read
+/// from resources/profiles/. change/ applies the rules, and pack/ and import/ use them to read
+/// existing settings.
 #include "document/planedit.h"
 #include "plan/clusterplan.h"
 
@@ -14,20 +14,21 @@
 
 namespace das {
 
-/// One edit of a profile, or a setting that is only read.
-/// Its texts may contain ${name} placeholders.
+/// A profile's rule for changing, or only reading, one setting in a configuration file. The rule's
+/// texts may contain ${name} placeholders.
 struct EditTemplate {
     EditOp op;
-    /// The condition under which the edit applies: space-separated flag names from Facts::flags,
+    /// The condition under which the rule applies: space-separated flag names from Facts::flags,
     /// each optionally negated with "!". All of them must be true. Empty means always.
     QString condition;
-    /// The name of a list in Facts::lists. If set, the edit is repeated for each item of the list.
+    /// The name of a list in Facts::lists. If set, the rule is applied once for each list item.
     QString forEach;
 
     // The next three members describe the file that contains the setting, as in FileTemplate.
 
     QString path;
     DocumentKind kind = DocumentKind::Xml;
+    /// True if the configuration file may be missing from a product pack.
     bool isOptional = false;
 
     // The remaining members control how the value is read from an existing installation.
@@ -98,7 +99,8 @@ struct ProductTraits {
     /// True if the product has the machine learner that -DdisableMl turns off
     /// (facts: launcher, flags).
     bool hasMachineLearner = false;
-    /// True if a starting server waits for taskServerCount nodes (facts: clustering, task servers).
+    /// True if a starting server waits until as many nodes run as taskServerCount in
+    /// tasks-config.xml specifies (facts: clustering, task servers).
     bool waitsForTaskServers = false;
     /// True if the product pack includes an SQL script for MySQL in strict mode
     /// (facts: databases, mysql scripts).
@@ -142,8 +144,8 @@ struct ProductTraits {
     QString registryDataSource;
 };
 
-/// Describes a product version: how to recognize it, which ports it opens, and which edits it
-/// needs. Each profile is one XML file in resources/profiles/.
+/// Describes a product version: how to recognize it, which ports it opens, and how to edit its
+/// configuration files. Each profile is one XML file in resources/profiles/.
 struct ProductProfile {
     QString id;
     QString title;
@@ -166,8 +168,8 @@ struct ProductProfile {
     QList<PortTemplate> ports;
     QList<FileTemplate> files;
     QList<CopyTemplate> copies;
-    /// Every setting that the profile edits or reads. The condition of each edit includes the
-    /// condition of its file. Settings that are only read have an empty EditOp::reason.
+    /// A flat list of the rules for all settings that the profile changes or reads. Each rule's
+    /// condition includes that of its file. A rule that only reads has an empty EditOp::reason.
     QList<EditTemplate> settings;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is

@@ -50,21 +50,23 @@ std::optional<QString> optionalAttribute(const QDomElement &element, const QStri
     return element.hasAttribute(name) ? std::optional(element.attribute(name)) : std::nullopt;
 }
 
-/// The state that the readers of a profile and of its parts share.
-struct ProfileReading {
+/// The state that is kept while a profile and the XML files that it includes are being parsed.
+struct ProfileParseState {
     const PartReader &readPart;
     ProductProfile profile = {};
-    QSet<QString> ids = {};     ///< The IDs of the edits, reads and copies so far.
-    QStringList openParts = {}; ///< The names of the parts that are being read, outermost first.
+    /// The `id` attributes that have been read so far, for detecting duplicates.
+    QSet<QString> ids = {};
+    /// The names of the included files that are being parsed, for detecting circular includes.
+    QStringList includeStack = {};
 };
 
-/// Reads one file, the profile or a part of it, into the profile.
+/// Parses one XML file, either a profile or a file that it includes, into a ProductProfile.
 class ProfileFileReader {
 public:
-    ProfileFileReader(ProfileReading &reading, const QByteArray &bytes, const QString &file,
+    ProfileFileReader(ProfileParseState &state, const QByteArray &bytes, const QString &file,
                       QLatin1StringView rootName)
-        : m_reading(reading),
-          m_profile(reading.profile),
+        : m_state(state),
+          m_profile(state.profile),
           m_xml(bytes, file, rootName)
     {
     }
@@ -134,12 +136,12 @@ private:
 
     void readTraits(const QDomElement &element)
     {
-        QStringList required{u"port-offset"_s, u"node-id-files"_s};
+        QStringList requiredAttributes{u"port-offset"_s, u"node-id-files"_s};
         for (const auto &trait : kFlagTraits)
-            required.append(trait.word);
+            requiredAttributes.append(trait.word);
         for (const auto &trait : kTextTraits)
-            required.append(trait.word);
-        m_xml.checkAttributes(element, required,
+            requiredAttributes.append(trait.word);
+        m_xml.checkAttributes(element, requiredAttributes,
                               {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s});
         ProductTraits &traits = m_profile.traits;
         traits.portOffset = m_xml.number(element, u"port-offset"_s);
@@ -159,16 +161,16 @@ private:
         if (!m_xml.result())
             return;
         const QString name = element.attribute(u"part"_s);
-        if (m_reading.openParts.contains(name))
+        if (m_state.includeStack.contains(name))
             return m_xml.refuse(element, u"the part %1 is used in itself"_s.arg(name));
-        const Result<QByteArray> bytes = m_reading.readPart(name);
+        const Result<QByteArray> bytes = m_state.readPart(name);
         if (!bytes)
             return m_xml.refuse(element, bytes.error().message);
-        m_reading.openParts.append(name);
-        ProfileFileReader part(m_reading, *bytes, u"parts/%1.xml"_s.arg(name), "part"_L1);
+        m_state.includeStack.append(name);
+        ProfileFileReader part(m_state, *bytes, u"parts/%1.xml"_s.arg(name), "part"_L1);
         if (const Result<> read = part.read(); !read)
             m_xml.refuse(read.error());
-        m_reading.openParts.removeLast();
+        m_state.includeStack.removeLast();
     }
 
     void readPort(const QDomElement &element)
@@ -251,10 +253,10 @@ private:
             return m_xml.refuse(element, u"there is no edit <%1>"_s.arg(element.tagName()));
         const EditVerb verb = found->value;
         const bool hasFragment = verb == EditVerb::Ensure || verb == EditVerb::SetChildren;
-        QStringList required{u"id"_s, u"at"_s, u"why"_s};
+        QStringList requiredAttributes{u"id"_s, u"at"_s, u"why"_s};
         if (!hasFragment)
-            required.append(u"value"_s);
-        m_xml.checkAttributes(element, required,
+            requiredAttributes.append(u"value"_s);
+        m_xml.checkAttributes(element, requiredAttributes,
                               kCommonAttributes +
                                   QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s});
         EditTemplate edit = readCommonAttributes(element);
@@ -276,18 +278,19 @@ private:
         m_profile.settings.emplaceBack(edit).condition.append(u' ' + file.condition);
     }
 
-    /// Returns the attribute "id". Previews and tests refer to edits by ID, so it must be unique in
-    /// the profile and all its parts.
+    /// Returns the attribute "id", and records an error if the profile or an included file has
+    /// already used it. Previews and tests identify the profile's rules by this ID.
     QString readUniqueId(const QDomElement &element)
     {
         QString id = element.attribute(u"id"_s);
-        if (m_reading.ids.contains(id))
+        if (m_state.ids.contains(id))
             m_xml.refuse(element, u"the id \"%1\" is used twice"_s.arg(id));
-        m_reading.ids.insert(id);
+        m_state.ids.insert(id);
         return id;
     }
 
-    /// Returns an attribute that lists flag facts, and checks that each of them exists.
+    /// Returns a condition attribute, such as when="vault.isOn". Records an error if the condition
+    /// names an unknown boolean template variable.
     QString readCondition(const QDomElement &element, const QString &attribute)
     {
         QString condition = element.attribute(attribute);
@@ -299,7 +302,7 @@ private:
         return condition;
     }
 
-    /// Returns the attribute "for-each", and checks that it names a list fact if it is present.
+    /// Returns the attribute "for-each". Records an error if it names no list in Facts::lists.
     QString readListName(const QDomElement &element)
     {
         QString name = element.attribute(u"for-each"_s);
@@ -330,7 +333,7 @@ private:
         }
     }
 
-    ProfileReading &m_reading;
+    ProfileParseState &m_state;
     ProductProfile &m_profile;
     StrictXmlReader m_xml;
 };
@@ -340,10 +343,10 @@ private:
 Result<ProductProfile> readProfile(const QByteArray &bytes, const QString &file,
                                    const PartReader &readPart)
 {
-    ProfileReading reading{readPart};
-    if (const Result<> read = ProfileFileReader(reading, bytes, file, "profile"_L1).read(); !read)
+    ProfileParseState state{readPart};
+    if (const Result<> read = ProfileFileReader(state, bytes, file, "profile"_L1).read(); !read)
         return tl::unexpected(read.error());
-    return reading.profile;
+    return state.profile;
 }
 
 } // namespace das

@@ -9,11 +9,11 @@
 
 namespace das {
 
-/// Returns the contents of the shared profile part `name`, such as "clustering". Fails if the part
-/// cannot be read.
+/// Returns the contents of parts/NAME.xml, a file that profiles include with <use part="NAME"/>.
+/// Fails if the file cannot be read.
 using PartReader = std::function<Result<QByteArray>(const QString &name)>;
 
-/// Parses the XML of a profile, and loads the parts that it includes through `readPart`.
+/// Parses the XML of a product profile, and loads the files that it includes through `readPart`.
 ///
 /// Fails on malformed XML, an unknown element or attribute, a missing attribute, a duplicate ID, or
 /// an unknown placeholder or flag. The error contains the file and the line number.

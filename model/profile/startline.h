@@ -12,8 +12,8 @@ namespace das {
 /// option for its single role.
 QStringList startFlags(const ProductProfile &profile, Roles roles);
 
-/// Returns true if Spark binds to the address in SPARK_LOCAL_IP. This applies from carbon-analytics
-/// 1.2.7 on, the version that also introduced the write-optimized store.
+/// Returns true if Spark binds to the address in SPARK_LOCAL_IP, as it does from carbon-analytics
+/// 1.2.7 on. Those versions are recognized by their write-optimized event store.
 bool readsSparkLocalIp(const ProductProfile &profile);
 
 /// Returns the value of SPARK_LOCAL_IP for the node, or an empty string if the node does not use
@@ -31,8 +31,8 @@ QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
 QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher);
 
 /// Returns the nodes in groups that start together: receivers, analyzers, indexers, then
-/// dashboards. Each node appears only in its earliest group, and the node that commits to
-/// Subversion leads its group.
+/// dashboards. Each node appears only in its earliest group. The node that commits artifacts to
+/// Subversion is the first in its group.
 QList<QList<NodePlan>> startOrder(const ClusterPlan &plan);
 
 } // namespace das

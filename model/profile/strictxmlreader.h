@@ -48,7 +48,7 @@ public:
     /// Records an error that was found in another file.
     void refuse(const Error &error);
 
-    /// Returns the first error, if there was one.
+    /// Returns the first error that was recorded, or success if there was none.
     Result<> result() const;
 
 private:

@@ -133,7 +133,7 @@ const ProductFact *factForRule(const QString &ruleId)
     for (const std::span<const Rule> table : ruleTables())
         for (const Rule &rule : table)
             if (ruleId == QLatin1StringView(rule.id))
-                return productFact(QString::fromLatin1(rule.fact));
+                return findProductFact(QString::fromLatin1(rule.fact));
     return nullptr;
 }
 

@@ -86,7 +86,7 @@ private slots:
         qsizetype count = 0;
         for (const auto &[path, text] : sources().asKeyValueRange()) {
             for (const QString &name : citedIn(text)) {
-                QVERIFY2(productFact(name) != nullptr, qPrintable(path + u": "_s + name));
+                QVERIFY2(findProductFact(name) != nullptr, qPrintable(path + u": "_s + name));
                 ++count;
             }
         }
