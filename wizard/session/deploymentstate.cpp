@@ -8,8 +8,8 @@ namespace das {
 
 namespace {
 
-const QString kUserKey = u"rollout/user"_s;
-const QString kOwnerKey = u"rollout/owner"_s;
+const QString kSshUserKey = u"rollout/user"_s;
+const QString kFileOwnerKey = u"rollout/owner"_s;
 
 QStringList sortedHomeLocations(const ClusterPlan &plan)
 {
@@ -42,16 +42,16 @@ bool DeploymentState::isRunning() const
 RolloutAccess DeploymentState::access() const
 {
     const QSettings settings;
-    return {.user = settings.value(kUserKey).toString(),
-            .owner = settings.value(kOwnerKey).toString(),
+    return {.user = settings.value(kSshUserKey).toString(),
+            .owner = settings.value(kFileOwnerKey).toString(),
             .sudoPassword = m_sudoPassword};
 }
 
 void DeploymentState::remember(const RolloutAccess &access)
 {
     QSettings settings;
-    settings.setValue(kUserKey, access.user);
-    settings.setValue(kOwnerKey, access.owner);
+    settings.setValue(kSshUserKey, access.user);
+    settings.setValue(kFileOwnerKey, access.owner);
     m_sudoPassword = access.sudoPassword;
 }
 

@@ -23,7 +23,7 @@ public:
     RolloutAccess access() const;
     /// Saves the SSH user and file owner in the settings. The sudo password stays in memory only.
     void remember(const RolloutAccess &access);
-    /// Reloads the deployment records of the plan and emits changed().
+    /// Reads the saved results of the plan's earlier deployments again, and emits changed().
     void reload();
 
 signals:

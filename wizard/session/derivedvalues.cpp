@@ -67,8 +67,8 @@ QString deriveSparkLink(const ClusterPlan &plan)
                                                               : QString();
 }
 
-/// Calls `visit` for each derivable cluster value, with an accessor for the value and the function
-/// that derives it. The order matters, because a value may depend on earlier ones.
+/// Calls `visit(accessor, derive)` for each cluster-wide setting that can be computed from other
+/// settings, such as the ZooKeeper quorum. A setting may depend on those visited before it.
 void visitClusterValues(const auto &visit)
 {
     visit(
@@ -85,12 +85,13 @@ void visitClusterValues(const auto &visit)
         [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkLink);
 }
 
-/// Calls `visit` for each derivable node value, with its member pointer and its derive function.
+/// Calls `visit(member, derive)` for each node setting that can be computed from other settings,
+/// such as the host name.
 void visitNodeValues(const auto &visit)
 {
     visit(&NodePlan::hostName, [](const ClusterPlan & /*plan*/, const NodePlan &node) {
-        const bool isName = isHostName(node.ip) && !isIpv4(node.ip);
-        return isName ? node.ip : QString(node.id).replace(u'_', u'-');
+        const bool isAddressHostName = isHostName(node.ip) && !isIpv4(node.ip);
+        return isAddressHostName ? node.ip : QString(node.id).replace(u'_', u'-');
     });
     visit(&NodePlan::managementHostName,
           [](const ClusterPlan & /*plan*/, const NodePlan &node) { return node.hostName; });
@@ -105,9 +106,9 @@ void fillDerivedValues(ClusterPlan &plan)
 {
     for (NodePlan &node : plan.nodes)
         fillDerivedValues(plan, node);
-    visitClusterValues([&plan](auto valueIn, auto derive) {
-        if (valueIn(plan) == std::remove_cvref_t<decltype(valueIn(plan))>())
-            valueIn(plan) = derive(plan);
+    visitClusterValues([&plan](auto accessor, auto derive) {
+        if (accessor(plan) == std::remove_cvref_t<decltype(accessor(plan))>())
+            accessor(plan) = derive(plan);
     });
 }
 
@@ -119,7 +120,7 @@ void fillDerivedValues(const ClusterPlan &plan, NodePlan &node)
     });
 }
 
-void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool movesHomes)
+void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths)
 {
     const bool outgrowsMinimumHa = before.pattern == Pattern::MinimumHa &&
                                    after.pattern == before.pattern && before.nodes.size() <= 2 &&
@@ -127,11 +128,11 @@ void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mov
     if (const ProductProfile *profile = outgrowsMinimumHa ? profileById(after.product) : nullptr;
         profile != nullptr && profile->patterns.contains(Pattern::Custom))
         after.pattern = Pattern::Custom;
-    visitClusterValues([&](auto valueIn, auto derive) {
-        const auto &oldValue = valueIn(before);
-        if (valueIn(std::as_const(after)) == oldValue && derive(before) == oldValue &&
+    visitClusterValues([&](auto accessor, auto derive) {
+        const auto &oldValue = accessor(before);
+        if (accessor(std::as_const(after)) == oldValue && derive(before) == oldValue &&
             derive(after) != oldValue)
-            valueIn(after) = derive(after);
+            accessor(after) = derive(after);
     });
     const bool hasSameNodeCount = before.nodes.size() == after.nodes.size();
     for (qsizetype i = 0; i < std::min(before.nodes.size(), after.nodes.size()); ++i) {
@@ -140,7 +141,7 @@ void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mov
         if (node.id != oldNode.id && !hasSameNodeCount)
             continue; // A different node moved to this index and keeps its own values.
         visitNodeValues([&](auto member, auto derive) {
-            const bool mayChange = movesHomes || member != &NodePlan::home;
+            const bool mayChange = mayChangeHomePaths || member != &NodePlan::home;
             if (mayChange && node.*member == oldNode.*member &&
                 oldNode.*member == derive(before, oldNode))
                 node.*member = derive(after, node);

@@ -11,16 +11,18 @@
 
 namespace das {
 
-/// The cluster domain of a new plan. The first save replaces it with one based on the file name.
+/// The Hazelcast cluster domain of a new plan. When the plan is first saved, this default is
+/// replaced with a domain that is based on the file name.
 inline constexpr QLatin1StringView kNewPlanDomain{"wso2.das.domain"};
 
-/// Fills in each derivable value of the plan and its nodes that is still empty.
+/// Fills in each empty setting of the plan and its nodes that can be computed from other settings.
 void fillDerivedValues(ClusterPlan &plan);
 /// Fills in the empty host names and installation folder of a node that is not yet in the plan.
 void fillDerivedValues(const ClusterPlan &plan, NodePlan &node);
-/// Recomputes each value in `after` that had its derived value in `before`. Values that the user
-/// entered are kept. Installation folders may already exist, so they change only if `movesHomes`.
-void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool movesHomes);
+/// Updates the computed settings after the plan has changed from `before` to `after`. Values that
+/// the user entered are kept. The paths of installation folders are updated only if
+/// `mayChangeHomePaths` is true, because the folders may already exist.
+void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths);
 
 /// Returns the plan keys of the jar settings that are empty, such as "connections/main/driverJar".
 QStringList emptyJarKeys(const ClusterPlan &plan);

@@ -18,7 +18,8 @@ struct RecoveredPlan {
     ClusterPlan plan;
     QString filePath;         ///< The path of the plan file. Empty if the plan was never saved.
     QString recoveryFilePath; ///< The path of the recovery file.
-    bool updatesDerivedValues = false; ///< The value of PlanSession::updatesDerivedValues().
+    /// True if editing the plan also updates the settings that are computed from other settings.
+    bool updatesDerivedValues = false;
 };
 
 /// Autosaves a plan with unsaved changes to a recovery file, at most one second after an edit.

@@ -24,22 +24,22 @@ namespace das {
 
 namespace {
 
-/// Returns whether the plan key `where` equals `prefix` or is below it. Every page calls this for
-/// every issue after each keystroke, so it avoids allocating lists.
+/// Returns whether the setting path `where`, such as "cluster/domain", equals `prefix` or is below
+/// it. This runs for every issue after each keystroke, so it avoids allocating lists.
 bool isBelow(QStringView where, QStringView prefix)
 {
     const QStringTokenizer keys(where, u'/');
     auto key = keys.begin();
-    for (const QStringView wanted : QStringTokenizer(prefix, u'/')) {
-        if (key == keys.end() || (wanted != u"*" && wanted != *key))
+    for (const QStringView prefixSegment : QStringTokenizer(prefix, u'/')) {
+        if (key == keys.end() || (prefixSegment != u"*" && prefixSegment != *key))
             return false;
         ++key;
     }
     return true;
 }
 
-/// Returns `secrets` with the passwords renamed if a different connection has become the first
-/// one. The password of the first connection is always called kDatabasePasswordName.
+/// Returns `secrets` with the database passwords renamed if another database connection has become
+/// the plan's first. The first connection's password is always stored as kDatabasePasswordName.
 Secrets renameSecretsAfterChange(Secrets secrets, const ClusterPlan &before,
                                  const ClusterPlan &after)
 {
@@ -57,17 +57,18 @@ Secrets renameSecretsAfterChange(Secrets secrets, const ClusterPlan &before,
 
 } // namespace
 
-/// An undo step that stores the whole plan before and after a change, which is cheap for a plan.
+/// An undo step that stores complete copies of the plan before and after a change. Plans are cheap
+/// to copy.
 class PlanCommand : public QUndoCommand {
 public:
     PlanCommand(PlanSession &session, const QString &text, ClusterPlan after, QString mergeKey,
-                int round)
+                int mergeGeneration)
         : QUndoCommand(text),
           m_session(session),
           m_before(session.plan()),
           m_after(std::move(after)),
           m_mergeKey(std::move(mergeKey)),
-          m_mergeRound(round)
+          m_mergeGeneration(mergeGeneration)
     {
     }
 
@@ -79,7 +80,7 @@ public:
     {
         const auto *next = static_cast<const PlanCommand *>(other);
         if (m_mergeKey.isEmpty() || next->m_mergeKey != m_mergeKey ||
-            next->m_mergeRound != m_mergeRound)
+            next->m_mergeGeneration != m_mergeGeneration)
             return false;
         m_after = next->m_after;
         setObsolete(m_after == m_before);
@@ -91,7 +92,7 @@ private:
     ClusterPlan m_before;
     ClusterPlan m_after;
     QString m_mergeKey;
-    int m_mergeRound;
+    int m_mergeGeneration;
 };
 
 PlanSession::PlanSession(QObject *parent) : QObject(parent)
@@ -112,12 +113,12 @@ void PlanSession::update(const QString &text, const Change &change, const QStrin
         if (!emptyKeys.contains(key))
             m_clearedJarKeys.insert(key);
     }
-    m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_mergeRound));
+    m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_mergeGeneration));
 }
 
 void PlanSession::endMerge()
 {
-    ++m_mergeRound;
+    ++m_mergeGeneration;
 }
 
 const QList<Issue> &PlanSession::issues() const
@@ -143,7 +144,7 @@ const QList<Issue> &PlanSession::missingValueIssues() const
 
 void PlanSession::revealMissingValues()
 {
-    if (std::exchange(m_areMissingValuesRevealed, true) || m_allVisited)
+    if (std::exchange(m_areMissingValuesRevealed, true) || m_areAllStepsVisited)
         return;
     m_issuesAreCurrent = false;
     emit issuesChanged();
@@ -246,8 +247,8 @@ void PlanSession::start(const ClusterPlan &plan, bool modified, const QString &f
     m_everFilledKeys.clear();
     m_clearedJarKeys.clear();
     m_areMissingValuesRevealed = false;
-    m_allVisited = !filePath.isEmpty() || modified;
-    m_updatesDerivedValues = !m_allVisited || wasCreatedInWizard(filePath, m_fileBytes);
+    m_areAllStepsVisited = !filePath.isEmpty() || modified;
+    m_updatesDerivedValues = !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_fileBytes);
     setSecrets({});
     emit planReplaced();
     setPlan(plan);
@@ -263,7 +264,9 @@ Result<> PlanSession::open(const QString &path)
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
-    for (NodePlan &node : plan->nodes) { // save() makes the snapshot paths relative again.
+    // The paths of the nodes' configuration snapshots are relative in the file, but absolute in
+    // memory.
+    for (NodePlan &node : plan->nodes) {
         if (!node.snapshot.isEmpty())
             node.snapshot = QFileInfo(path).absoluteDir().absoluteFilePath(node.snapshot);
     }
@@ -274,25 +277,25 @@ Result<> PlanSession::open(const QString &path)
 
 Result<> PlanSession::save(const QString &path)
 {
-    const QString absolute = QFileInfo(path).absoluteFilePath();
+    const QString absolutePath = QFileInfo(path).absoluteFilePath();
     nameDomainAfterPlan(QFileInfo(path).completeBaseName());
-    const Result<ClusterPlan> saved = withSnapshotsBeside(absolute, m_plan);
+    const Result<ClusterPlan> saved = withSnapshotsBeside(absolutePath, m_plan);
     if (!saved)
         return tl::unexpected(saved.error());
     const QByteArray bytes = planToJson(*saved);
-    if (Result<> written = writeFile(absolute, bytes, kPublicFile); !written)
+    if (Result<> written = writeFile(absolutePath, bytes, kPublicFile); !written)
         return written;
-    m_filePath = absolute;
+    m_filePath = absolutePath;
     m_fileBytes = bytes;
-    // Use the snapshot copies next to the plan file from now on, because a deployment updates
-    // those.
-    ClusterPlan moved = m_plan;
-    for (qsizetype i = 0; i < moved.nodes.size(); ++i)
-        moved.nodes[i].snapshot = resolvePath(saved->nodes[i].snapshot);
-    if (moved != m_plan)
-        setPlan(moved);
+    // Saving copied the snapshots of the nodes' configuration files next to the plan file. Refer to
+    // those copies from now on, because they are the ones that a deployment updates.
+    ClusterPlan relocatedPlan = m_plan;
+    for (qsizetype i = 0; i < relocatedPlan.nodes.size(); ++i)
+        relocatedPlan.nodes[i].snapshot = resolvePath(saved->nodes[i].snapshot);
+    if (relocatedPlan != m_plan)
+        setPlan(relocatedPlan);
     m_savedAt = QDateTime::currentDateTime();
-    setCreatedInWizard(absolute, bytes, m_updatesDerivedValues);
+    setCreatedInWizard(absolutePath, bytes, m_updatesDerivedValues);
     endMerge();
     m_undoStack.setClean();
     emit fileStateChanged();
@@ -321,7 +324,7 @@ bool PlanSession::isFileChanged() const
 
 bool PlanSession::isVisited(const QString &stepId) const
 {
-    return m_allVisited || m_visitedSteps.contains(stepId);
+    return m_areAllStepsVisited || m_visitedSteps.contains(stepId);
 }
 
 void PlanSession::markVisited(const QString &stepId)
@@ -343,8 +346,8 @@ void PlanSession::recordFilledKeys()
 bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
     // Issues of the product pack are shown at once, because filling in fields cannot resolve them.
-    if (m_allVisited || m_areMissingValuesRevealed || m_everFilledKeys.contains(issue.where) ||
-        isPackRule(issue.id))
+    if (m_areAllStepsVisited || m_areMissingValuesRevealed ||
+        m_everFilledKeys.contains(issue.where) || isPackRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
     return found && found->isText() && valueToText(found->value).isEmpty();
@@ -354,7 +357,7 @@ void PlanSession::setPlan(const ClusterPlan &plan)
 {
     const Secrets secrets = renameSecretsAfterChange(m_secrets, m_plan, plan);
     m_plan = plan;
-    if (!m_allVisited)
+    if (!m_areAllStepsVisited)
         recordFilledKeys();
     m_issuesAreCurrent = false;
     fillInFoundJars();

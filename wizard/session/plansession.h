@@ -37,10 +37,10 @@ public:
     void endMerge();
     QUndoStack &undoStack() { return m_undoStack; }
 
-    /// Returns the latest surveys of the product pack, the installation folders and the jars.
+    /// Returns the latest results of inspecting the product pack, installation folders and jars.
     const PackSurveys &packs() const { return m_packs; }
     void setSourceSurvey(const std::optional<PackSurvey> &survey);
-    /// Stores the surveys of the jars and of the installation folders, which are keyed by path.
+    /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
     void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &homes, const JarSurveys &jars);
 
     /// Returns the validation issues of the plan and its packs, errors first, without the issues
@@ -51,16 +51,16 @@ public:
     const QList<Issue> &missingValueIssues() const;
     /// Reports empty required fields as ordinary issues from now on, until another plan is started.
     void revealMissingValues();
-    /// Returns the issues whose plan key is one of `prefixes` or below one. The prefix "cluster"
-    /// matches "cluster" and "cluster/domain", but not "clusters".
+    /// Returns the issues about the settings at or below the paths in `prefixes`. The prefix
+    /// "cluster" matches "cluster" and "cluster/domain", but not "clusters".
     QList<Issue> issuesUnder(const QStringList &prefixes) const;
     /// Suspends validation until resumeValidation() is called, so that the window appears sooner.
     void deferValidation() { m_isValidationDeferred = true; }
     /// Returns whether validation is deferred. Callers should not load the product profiles during
     /// that time, because loading them takes as long as opening the window.
     bool isValidationDeferred() const { return m_isValidationDeferred; }
-    /// Ends deferValidation() and emits issuesChanged(). Does nothing if validation is not
-    /// deferred.
+    /// Resumes validation after deferValidation(), and emits issuesChanged(). Does nothing if
+    /// validation is not deferred.
     void resumeValidation();
     /// Regenerates the issue texts after the application's language has changed.
     void translateIssues();
@@ -78,16 +78,17 @@ public:
 
     /// Returns the path of the plan file, or an empty string if the plan was never saved.
     const QString &filePath() const { return m_filePath; }
-    /// Returns an ID that is new for each plan that is started or opened. See ClusterWork::draftId.
+    /// Returns an ID that identifies the open plan even if it has no file. Starting or opening
+    /// another plan generates a new ID.
     QString draftId() const { return m_draftId; }
     /// Returns the name of the plan file without its suffix, or "New plan" if there is no file.
     QString name() const;
     /// Returns whether the plan was started from scratch in this run, not opened, imported or
     /// recovered.
-    bool isNew() const { return !m_allVisited; }
-    /// Returns whether edits also update derived values (see derivedvalues.h). This holds for a
-    /// plan that was created in the wizard, even after it is reopened. It does not hold for an
-    /// imported plan, whose values describe an existing cluster.
+    bool isNew() const { return !m_areAllStepsVisited; }
+    /// Returns whether editing the plan also updates the settings that are computed from other
+    /// settings (see derivedvalues.h). This is true for a plan that was created in the wizard, even
+    /// after it is reopened, and false for a plan that was imported from an existing cluster.
     bool updatesDerivedValues() const { return m_updatesDerivedValues; }
     /// Restores the value of updatesDerivedValues() for a plan that is recovered after a crash.
     void setUpdatesDerivedValues(bool updatesDerivedValues)
@@ -108,7 +109,8 @@ public:
     void start(const ClusterPlan &plan, bool modified = false, const QString &filePath = {});
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
-    /// Saves the plan to `path`, with copies of its snapshots. Fails if a file cannot be written.
+    /// Saves the plan to `path`, and copies the snapshots of the nodes' configuration files next to
+    /// it. Fails if a file cannot be written.
     Result<> save(const QString &path);
 
     /// Returns whether the user has seen the step. Unless isNew(), every step counts as visited.
@@ -118,7 +120,8 @@ public:
 signals:
     /// Emitted when any value of the plan changes, so that pages and diagrams can reload.
     void planChanged();
-    /// Emitted when the issues may have changed although the plan has not, as after a pack survey.
+    /// Emitted when the issues may have changed although the plan has not, for example after the
+    /// product pack has been inspected.
     void issuesChanged();
     /// Emitted when another plan is opened or started. planChanged() is emitted afterwards.
     void planReplaced();
@@ -145,12 +148,14 @@ private:
     QByteArray m_fileBytes; ///< The content of the plan file when it was last read or written.
     QDateTime m_savedAt;
     QSet<QString> m_visitedSteps;
-    bool m_allVisited = false;
+    bool m_areAllStepsVisited = false;
     bool m_updatesDerivedValues = true;
-    int m_mergeRound = 0;
-    /// The plan keys of the text values that have been non-empty at some time in a new plan.
+    int m_mergeGeneration = 0;
+    /// The text settings of a new plan, such as "cluster/domain", that have had a value at some
+    /// time. If the user empties one of them, its issue is shown at once.
     QSet<QString> m_everFilledKeys;
-    /// The plan keys of the jar settings that an edit left empty. They are not filled in again.
+    /// The jar settings, such as "connections/main/driverJar", that the user has cleared. They
+    /// are not filled in again with jars that are found on this computer.
     QSet<QString> m_clearedJarKeys;
     bool m_areMissingValuesRevealed = false;
     mutable QList<Issue> m_issues;
@@ -159,8 +164,8 @@ private:
     bool m_isValidationDeferred = false;
 };
 
-/// Returns whether the plan key `where` equals one of `prefixes` or is below one. In a prefix, "*"
-/// matches any one segment, as in "nodes/*/database".
+/// Returns whether the setting path `where`, such as "cluster/domain", equals one of `prefixes` or
+/// is below one. In a prefix, "*" matches any one segment, as in "nodes/*/database".
 bool isUnder(const QString &where, const QStringList &prefixes);
 
 } // namespace das

@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxCount = 10;
+constexpr qsizetype kMaxRecentPlans = 10;
 
 const QString kRecentKey = u"recentPlans"_s;
 const QString kDoneStepsKey = u"doneSteps"_s;
@@ -46,7 +46,7 @@ void addRecentPlan(const QString &path)
     QStringList paths = QSettings().value(kRecentKey).toStringList();
     paths.removeAll(path);
     paths.prepend(path);
-    QSettings().setValue(kRecentKey, paths.mid(0, kMaxCount));
+    QSettings().setValue(kRecentKey, paths.mid(0, kMaxRecentPlans));
 }
 
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)

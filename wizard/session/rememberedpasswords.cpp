@@ -88,8 +88,8 @@ void RememberedPasswords::updateKeyringKeys()
         const Entry before = m_entries.value(name);
         if (key == before.key)
             continue;
-        // The user or server has changed, so drop the password that came from the old keyring
-        // entry.
+        // The password now belongs to another user or server, so drop the value that was loaded
+        // from the keyring for the previous one.
         if (before.storedPassword && before.storedPassword == sessionPassword(name))
             m_session.setSecret(name, std::nullopt);
         m_entries.insert(name, {key});

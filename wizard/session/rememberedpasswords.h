@@ -54,7 +54,8 @@ private:
     void updateKeyringKeys();
     void lookUpPasswords();
     void applyStoredPassword(const QString &name, const QString &password);
-    /// Wraps `handleReply` so that it runs only if the password still has the same keyring key.
+    /// Wraps `handleReply` so that a late keyring reply is ignored if the password `name` belongs
+    /// to another user or server by then.
     Keyring::Callback guardedCallback(const QString &name, const Keyring::Callback &handleReply);
     Keyring::Callback storeCallback(const QString &name,
                                     const std::optional<QString> &storedPassword);
@@ -63,7 +64,7 @@ private:
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
     bool m_isKeyringAvailable = false;
-    QMap<QString, Entry> m_entries; ///< The entries, keyed by password name.
+    QMap<QString, Entry> m_entries; ///< The keyring state of each password, by password name.
     QTimer m_lookupTimer;
 };
 

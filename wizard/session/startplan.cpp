@@ -14,7 +14,7 @@ namespace {
 
 const QString kProductKey = u"lastProduct"_s;
 
-/// Copies the JDBC driver and the SVN client libraries, which the wizard may have found by itself.
+/// Copies the paths of the JDBC driver and the SVN client libraries from `before` to `plan`.
 void copyJarSettings(const ClusterPlan &before, ClusterPlan &plan)
 {
     plan.connection().driverJar = before.connection().driverJar;
@@ -41,7 +41,8 @@ QList<Pattern> supportedPatterns(const QString &productId)
     return profile != nullptr ? profile->patterns : QList<Pattern>{Pattern::FullyDistributed};
 }
 
-/// Returns a new startPlan() that keeps the jars of `before`, and its pack if the user chose one.
+/// Returns a new initial plan that keeps the jar paths of `before`, and also its product pack if
+/// the user chose one.
 ClusterPlan recreateStartPlan(const ClusterPlan &before, const QString &productId, Pattern pattern,
                               bool withSampleValues)
 {
@@ -124,8 +125,8 @@ QString defaultProductId()
 ClusterPlan newPlan()
 {
     const QString product = QSettings().value(kProductKey, defaultProductId()).toString();
-    // This repeats the profiles' default patterns, because loading the profiles would delay the
-    // window.
+    // The default deployment pattern is hard-coded here instead of being read from the product
+    // profile, because loading the profiles would delay the appearance of the window.
     const bool isDas = product.startsWith("wso2das-"_L1);
     return startPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, false, product);
 }

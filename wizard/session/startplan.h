@@ -9,7 +9,8 @@ namespace das {
 /// hosts. A custom plan without sample values has no nodes.
 ClusterPlan startPlan(Pattern pattern, bool withSampleValues, const QString &productId);
 
-/// Returns a new startPlan() that keeps the product, the chosen pack and the jars of `before`.
+/// Returns a new initial plan for `pattern` that keeps the product, the chosen product pack and the
+/// jar paths of `before`.
 ClusterPlan restartedPlan(const ClusterPlan &before, Pattern pattern, bool withSampleValues);
 
 /// Switches the plan to another product. A plan that the user has not edited is recreated for that
