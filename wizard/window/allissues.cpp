@@ -72,10 +72,11 @@ void AllIssues::chooseNext(const PlanPage &current, bool forward)
 
 bool AllIssues::eventFilter(QObject *watched, QEvent *event)
 {
-    const auto *clicked = event->type() == QEvent::MouseButtonPress
-                              ? qobject_cast<const QWidget *>(watched)
-                              : nullptr;
-    if (clicked != nullptr && clicked != this && clicked != m_anchor && !isAncestorOf(clicked))
+    const auto *clickedWidget = event->type() == QEvent::MouseButtonPress
+                                    ? qobject_cast<const QWidget *>(watched)
+                                    : nullptr;
+    if (clickedWidget != nullptr && clickedWidget != this && clickedWidget != m_anchor &&
+        !isAncestorOf(clickedWidget))
         hide();
     return Popover::eventFilter(watched, event);
 }

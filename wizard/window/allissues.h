@@ -18,12 +18,13 @@ public:
 
     /// Opens the popover at the widget `anchor`, or closes the popover if it is open.
     void toggle(QWidget *anchor);
-    /// Emits chosen() for the issue after or before the one chosen last. Cycles through the issues
-    /// of the `current` page, or through those of all pages if that page has none.
+    /// Emits chosen() for the next issue, or for the previous issue if `forward` is false. Cycles
+    /// through the issues of the `current` page, or of all pages if that page has none.
     void chooseNext(const PlanPage &current, bool forward);
 
 signals:
-    /// Emitted when the user chooses an issue. `where` is the plan key of the field to show.
+    /// Emitted when the user chooses an issue. `where` identifies the affected setting, such as
+    /// "cluster/domain".
     void chosen(const QString &where);
 
 protected:
@@ -32,7 +33,8 @@ protected:
 
 private:
     WizardPages &m_pages;
-    QWidget *m_anchor = nullptr; ///< The button that toggles the popover. eventFilter() ignores it.
+    /// The button that toggles the popover. A click on it does not count as a click outside.
+    QWidget *m_anchor = nullptr;
     IssuesView *m_list;
     QString m_lastChosenMessage; ///< The message of the issue that chooseNext() chose last.
 };

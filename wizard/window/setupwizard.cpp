@@ -31,7 +31,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_dialogs(m_defaultDialogs.get()),
       m_files(new PlanFiles(session, *m_dialogs, this)),
       m_homeWatch(std::make_unique<HomeWatch>(session)),
-      m_restore(new HomeRestore(this)),
+      m_homeRestore(new HomeRestore(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_steps(new StepModel(this))
 {
@@ -101,7 +101,8 @@ bool SetupWizard::goToStep(const QString &stepId)
     if (!isReachable(stepId))
         return false;
     page(stepId); // Creates the page, so that QWizard can show it.
-    // setCurrentId() leaves skipped pages in the history, after which Next does nothing.
+    // Restart the wizard at the step instead of calling setCurrentId(). That function leaves
+    // skipped pages in QWizard's history, after which the Next button does nothing.
     setStartId(m_pages->idOf(stepId));
     restart();
     return true;
@@ -131,7 +132,7 @@ void SetupWizard::setDialogs(Dialogs &dialogs)
 
 void SetupWizard::offerRecovery()
 {
-    // The dialog opened last is on top, so the user is asked about unsaved changes first.
+    // Offer the unsaved plan last, so that its dialog is on top and is answered first.
     RolloutMarker::tellLeftBehind(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_files->open(planFile);
@@ -139,7 +140,7 @@ void SetupWizard::offerRecovery()
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
-    m_restore->offerLeftBehind(*m_dialogs);
+    m_homeRestore->offerLeftBehind(*m_dialogs);
     m_files->offerRecovery();
 }
 
@@ -195,7 +196,7 @@ void SetupWizard::showEvent(QShowEvent *event)
 void SetupWizard::paintEvent(QPaintEvent *event)
 {
     QWizard::paintEvent(event);
-    if (std::exchange(m_isPainted, true))
+    if (std::exchange(m_hasBeenPainted, true))
         return;
     QMetaObject::invokeMethod(&m_session, &PlanSession::resumeValidation, Qt::QueuedConnection);
     m_pages->createRemainingPages();
@@ -216,7 +217,8 @@ void SetupWizard::connectPages()
     connect(m_pages, &WizardPages::pageCreated, this,
             [this](PlanPage *page) { connectPage(*page); });
     connect(m_pages, &WizardPages::allPagesCreated, this, [this] {
-        setTabOrders(); // The first page has all of its widgets only now.
+        // Set the tab order now, because the first page did not have all of its widgets earlier.
+        setTabOrders();
         refresh();
         emit opened();
     });
@@ -321,8 +323,8 @@ void SetupWizard::goToNeighbour(bool forward)
 
 int SetupWizard::nextId() const
 {
-    if (const int review = m_pages->reviewPageAfter(currentId()); review >= 0)
-        return review;
+    if (const int reviewPageId = m_pages->reviewPageAfter(currentId()); reviewPageId >= 0)
+        return reviewPageId;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
         // QWizard calls nextId() before the later pages exist, so assume that those are needed.
         if (m_pages->existingPage(id) == nullptr || m_pages->isNeeded(id))

@@ -39,7 +39,7 @@ public:
     /// Shows a step. Returns false if the ID is unknown or the current page blocks navigation.
     bool goToStep(const QString &stepId);
     bool isReachable(const QString &stepId) const;
-    /// Shows the page that edits the plan key `where`, and focuses the field for that key.
+    /// Shows the page for the setting `where`, such as "cluster/domain", and focuses its field.
     void goToField(const QString &where);
     /// Shows the topology page if the plan has nodes and all of them have an address.
     void showOpenedPlan();
@@ -55,7 +55,8 @@ public:
     /// Goes to the next or previous step that the plan needs. An incomplete page blocks going
     /// forward.
     void goToNeighbour(bool forward);
-    /// Goes to the next or previous item of the page if it has such items, or else to an issue.
+    /// Goes to the next or previous issue. A page with its own list, such as a list of file
+    /// changes, steps through that list instead.
     void goToNextIssue(bool forward);
     /// Returns the widgets that F6 cycles through: step list, page, issues button and footer.
     QList<QWidget *> focusAreas() const;
@@ -105,14 +106,14 @@ private:
     Dialogs *m_dialogs;
     PlanFiles *m_files;
     std::unique_ptr<HomeWatch> m_homeWatch;
-    HomeRestore *m_restore;
+    HomeRestore *m_homeRestore;
     WizardPages *m_pages;
     StepModel *m_steps;
     SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
     AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.
     bool m_mayClose = false;
-    bool m_isPainted = false;
+    bool m_hasBeenPainted = false;
 };
 
 } // namespace das

@@ -11,7 +11,8 @@ class SetupWizard;
 /// Adds the keyboard shortcuts that work on every page.
 void addWizardActions(SetupWizard &wizard, PlanSession &session);
 
-/// Creates the menu that opens from the plan's name and replaces a menu bar. The wizard owns it.
+/// Creates the menu that opens when the user clicks the plan's name. The window has this menu
+/// instead of a menu bar. The wizard owns the menu.
 QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files);
 
 } // namespace das

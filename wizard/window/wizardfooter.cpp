@@ -62,23 +62,23 @@ void WizardFooter::showPage(const PlanPage &page, bool hasPreviousPage, bool has
     for (const QWizard::WizardButton buttonId : {QWizard::NextButton, QWizard::FinishButton})
         m_wizard.button(buttonId)->setEnabled(page.isComplete());
     const QList<Issue> issues = page.pageIssues();
-    const auto errors = static_cast<int>(countIssues(issues).errors);
-    if (const QString notReady = page.reasonNotReady(); !notReady.isEmpty()) {
-        showReason(notReady, u"hint"_s);
-    } else if (errors > 0) {
-        showReason(tr("Fix %n errors to continue", nullptr, errors), u"error"_s);
+    const auto errorCount = static_cast<int>(countIssues(issues).errors);
+    if (const QString notReadyReason = page.reasonNotReady(); !notReadyReason.isEmpty()) {
+        showReason(notReadyReason, u"hint"_s);
+    } else if (errorCount > 0) {
+        showReason(tr("Fix %n errors to continue", nullptr, errorCount), u"error"_s);
     } else if (const QList<Issue> missing = page.missingValueIssues();
                countIssues(missing).errors > 0) {
         const Issue &first = missing.first();
         showReason(first.fix.apply ? first.message : first.fix.label, u"hint"_s);
-    } else if (const StepStatus shown = shownStatus(page.status(), true, issues);
-               shown.state == StepState::Warning && hasNextPage) {
-        showReason(tr("%1 (you can continue)").arg(shown.summary), u"warning"_s);
+    } else if (const StepStatus displayedStatus = shownStatus(page.status(), true, issues);
+               displayedStatus.state == StepState::Warning && hasNextPage) {
+        showReason(tr("%1 (you can continue)").arg(displayedStatus.summary), u"warning"_s);
     } else {
         showReason({}, {});
     }
     m_wizard.button(QWizard::NextButton)
-        ->setToolTip(errors > 0 ? m_reasonButton->text() : QString());
+        ->setToolTip(errorCount > 0 ? m_reasonButton->text() : QString());
 }
 
 void WizardFooter::showReason(const QString &text, const QString &iconName)

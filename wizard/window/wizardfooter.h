@@ -20,7 +20,8 @@ public:
 
     /// Returns the footer's buttons in tab order.
     QList<QWidget *> tabStops() const;
-    /// Returns Next if it is usable, otherwise the reason button if it is visible, otherwise Back.
+    /// Returns the footer button that should get the focus: Next if it is usable, otherwise the
+    /// button that explains a problem if it is visible, otherwise Back.
     QWidget *mainButton() const;
     /// Updates the buttons for `page`. The flags tell whether a previous and a next page exist.
     void showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage);

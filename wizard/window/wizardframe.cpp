@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-constexpr int kRulerHeight = 2;
+constexpr int kSeparatorHeight = 2;
 const QString kGeometryKey = u"window/geometry"_s;
 
 void removeMargins(const QWidget *widget)
@@ -33,11 +33,11 @@ QHBoxLayout *findButtonLayout(const QLayout &mainLayout)
     return nullptr;
 }
 
-void flattenRuler(const QLayout &mainLayout)
+void flattenSeparator(const QLayout &mainLayout)
 {
     for (int i = 0; i < mainLayout.count(); ++i) {
-        QWidget *ruler = mainLayout.itemAt(i)->widget();
-        if (ruler == nullptr || ruler->maximumHeight() != kRulerHeight)
+        QWidget *separator = mainLayout.itemAt(i)->widget();
+        if (separator == nullptr || separator->maximumHeight() != kSeparatorHeight)
             continue;
         QPalette palette = QApplication::palette();
         const QColor line = hairline(palette);
@@ -46,9 +46,9 @@ void flattenRuler(const QLayout &mainLayout)
             palette.setColor(group, QPalette::Mid, line);
             palette.setColor(group, QPalette::Base, window);
         }
-        if (ruler->palette().color(QPalette::Mid) != line ||
-            ruler->palette().color(QPalette::Base) != window)
-            ruler->setPalette(palette);
+        if (separator->palette().color(QPalette::Mid) != line ||
+            separator->palette().color(QPalette::Base) != window)
+            separator->setPalette(palette);
     }
 }
 
@@ -58,8 +58,8 @@ void trimWizardFrame(QWizard &wizard)
 {
     if (const QWidget *side = wizard.sideWidget()) {
         removeMargins(side->parentWidget());
-        side->parentWidget()
-            ->updateGeometry(); // The parent caches a width that includes the margins.
+        // Discard the parent's cached width, which still includes the removed margins.
+        side->parentWidget()->updateGeometry();
     }
     const QWizardPage *page = wizard.currentPage();
     QWidget *frame = page != nullptr ? page->parentWidget() : nullptr;
@@ -67,17 +67,17 @@ void trimWizardFrame(QWizard &wizard)
         return;
     removeMargins(frame);
     frame->setAutoFillBackground(false);
-    const QWidget *outer = frame->parentWidget();
-    if (outer == nullptr || outer->layout() == nullptr)
+    const QWidget *frameParent = frame->parentWidget();
+    if (frameParent == nullptr || frameParent->layout() == nullptr)
         return;
-    if (QHBoxLayout *footer = findButtonLayout(*outer->layout())) {
+    if (QHBoxLayout *footer = findButtonLayout(*frameParent->layout())) {
         const Grid grid(&wizard);
-        // The left margin is smaller because the flat reason button has its own padding.
+        // The left margin is smaller because the flat button at the left has its own padding.
         footer->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
                                    grid.lines(1.5), grid.lines(2.0 / 3));
         footer->setSpacing(grid.lines(1.0 / 2));
     }
-    flattenRuler(*outer->layout());
+    flattenSeparator(*frameParent->layout());
 }
 
 void placeWizard(QWizard &wizard)

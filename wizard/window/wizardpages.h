@@ -18,7 +18,7 @@ class WizardPages : public QObject {
     Q_OBJECT
 
 public:
-    /// The QWizard page ID of each entry is its index in `entries`.
+    /// Constructs the page collection. A page's ID in QWizard is its index in `entries`.
     WizardPages(QWizard &wizard, PlanSession &session, const QList<PageEntry> &entries);
 
     const QList<PageEntry> &entries() const { return m_entries; }
@@ -35,14 +35,16 @@ public:
     bool isNeeded(int id) { return at(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
-    /// Returns the ID of the page that edits the plan key `where`, or -1 if there is none.
+    /// Returns the ID of the page for the setting `where`, such as "cluster/domain", or -1 if no
+    /// page edits that setting.
     int idOfField(const QString &where);
-    /// Returns false if `id` is another page and the current page blocks navigation.
+    /// Returns whether the user may go to page `id`. While the current page blocks navigation, no
+    /// other page is reachable.
     bool isReachable(int id) const;
     /// Returns the ID of the nearest needed page after or before page `id`, or -1 if there is none.
     int neighbourOf(int id, bool forward);
-    /// Returns the ID of the first review page if Next can skip there from the plan page `id`.
-    /// Returns -1 if a page in between has errors or warnings, or may need a missing password.
+    /// Returns the ID of the first review page if the Next button can skip the input pages after
+    /// page `id`. Returns -1 if one of them has errors or warnings, or if a password is missing.
     int reviewPageAfter(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.

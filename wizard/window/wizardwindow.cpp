@@ -24,7 +24,8 @@ QString chosenLanguage()
 void useChosenLanguage()
 {
     const QString chosen = chosenLanguage();
-    // A newer version may have saved a language that this version lacks; languageFor() falls back.
+    // The saved language may be one that only a newer version of the program has, so let
+    // languageFor() choose an available one.
     useLanguage(
         languageFor(chosen.isEmpty() ? QLocale::system().uiLanguages() : QStringList(chosen)),
         BidiIsolation::On);
