@@ -68,7 +68,9 @@ Result<std::chrono::milliseconds> parseTimeout(const QString &seconds)
     bool isNumber = false;
     const double value = seconds.toDouble(&isNumber);
     if (!isNumber || !(value > 0) || value > kMaxTimeoutSeconds)
-        return fail(Text::tr("--timeout: %1 is not valid; enter 0 to 3600 seconds").arg(seconds));
+        return fail(
+            Text::tr("--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds")
+                .arg(seconds));
     return std::chrono::milliseconds(std::max<qint64>(1, qint64(value * 1000)));
 }
 
