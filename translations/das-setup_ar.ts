@@ -175,10 +175,6 @@
         <translation>عُدّل بعد انقطاع عملية تطبيق هنا؛ شغّل das-setup restore على مجلد التثبيت وراجع الفرق</translation>
     </message>
     <message>
-        <source>was edited after apply.sh deployed it; the deployed version is not available</source>
-        <translation>عُدّل بعد أن كتبه apply.sh، ولا يحتفظ apply.sh بنسخة مما يكتبه</translation>
-    </message>
-    <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
         <translation>لا يتبع %1 الصيغة FILE//XPATH,false؛ صحّح السطر أو احذفه</translation>
     </message>
@@ -4411,14 +4407,6 @@
         </translation>
     </message>
     <message>
-        <source>The printer %1 does not respond. Check that it is on, or export a PDF file.</source>
-        <translation>لا تقبل الطابعة %1 الصفحة. تأكد أنها تعمل، أو صدّر ملف PDF.</translation>
-    </message>
-    <message>
-        <source>Printing on %1 was interrupted.</source>
-        <translation>انقطعت الطباعة على %1.</translation>
-    </message>
-    <message>
         <source>HBase master</source>
         <translation>HBase master</translation>
     </message>
@@ -4501,10 +4489,6 @@
     <message>
         <source>JSON file with the passwords, readable only by you</source>
         <translation>ملف JSON فيه كلمات المرور؛ لا يجوز أن يقرأه إلا مالكه</translation>
-    </message>
-    <message>
-        <source>Prints a JSON array</source>
-        <translation>طباعة مصفوفة JSON</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
@@ -4727,10 +4711,6 @@
         <translation>لا توجد صفحة باسم %1. الصفحات: %2.</translation>
     </message>
     <message>
-        <source>belongs to another version of DAS Setup; install das-setup again</source>
-        <translation>ينتمي إلى إصدار آخر من DAS Setup؛ ثبّت das-setup من جديد</translation>
-    </message>
-    <message>
         <source>the output is incomplete: writing failed</source>
         <translation>تعذرت كتابة المخرجات حتى نهايتها</translation>
     </message>
@@ -4791,16 +4771,8 @@
         <translation>انسخ ملف zip إلى العقدة، ثم نفّذ هذا عليها. يفحص apply.sh كل ملف ويحتفظ بنسخة احتياطية.</translation>
     </message>
     <message>
-        <source>Create the symbolic link</source>
-        <translation>إنشاء الرابط الرمزي</translation>
-    </message>
-    <message>
         <source>Encrypt the passwords</source>
         <translation>تشفير كلمات المرور</translation>
-    </message>
-    <message>
-        <source>It asks for the keystore password.</source>
-        <translation>يطلب كلمة مرور مخزن المفاتيح.</translation>
     </message>
     <message>
         <source>Start the receiver</source>
@@ -4855,20 +4827,12 @@
         <translation>لا تنتظر بين عقدة وأخرى.</translation>
     </message>
     <message>
-        <source>Each start needs the file password-tmp. See section 4 of the runbook.</source>
-        <translation>يحتاج كل بدء تشغيل إلى ملف password-tmp: القسم 4 من دليل التشغيل.</translation>
-    </message>
-    <message>
         <source>Create the databases</source>
         <translation>إنشاء قواعد البيانات</translation>
     </message>
     <message>
         <source>Add the host names</source>
         <translation>إضافة أسماء المضيفين</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS.</source>
-        <translation>على كل عقدة، إلى /etc/hosts، إلا إذا كان DNS يعرفها.</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -5545,10 +5509,6 @@
     <message>
         <source>The SSH user. Default: from your SSH configuration</source>
         <translation>الحساب المستخدم لتسجيل الدخول؛ وبدونه يُستخدم حساب إعداد SSH</translation>
-    </message>
-    <message>
-        <source>The user that runs the servers, if it is not the SSH user. Requires sudo</source>
-        <translation>الحساب الذي يملك مجلدات التثبيت ويشغّل الخوادم، إن كان حسابًا آخر؛ يُنتقل إليه عبر sudo، وتُكتب أسماء العقد في ملفات hosts لديها</translation>
     </message>
     <message>
         <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
@@ -6255,10 +6215,6 @@
     <message>
         <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
         <translation>مرة واحدة، بصفة المستخدم الأعلى في HDFS، للحساب الذي يشغّل الخوادم. يجب أن يكون هو نفسه على كل عقدة، أو أن يُضبط HADOOP_USER_NAME للجميع.</translation>
-    </message>
-    <message>
-        <source>Only needed if apply.sh has no permission to create it. Run as root.</source>
-        <translation>ينشئه apply.sh على المحلِّلات إن كان يحق لمستخدمه ذلك؛ وإلا فأنشئه أولًا بصفة root.</translation>
     </message>
     <message>
         <source>SSH could not connect: run ssh with its address to see the reason</source>
@@ -7183,10 +7139,6 @@
         <translation>شغّل كل المفهرِسات. أثناء الانتظار قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد: تحقق مجددًا بعد دقيقتين</translation>
     </message>
     <message>
-        <source>Lists the values that differ from another plan</source>
-        <translation>يسرد القيم التي تختلف عن خطة أخرى</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>يُعاد تشغيلها مع كل العقد الأخرى؛ يجب أن تقبل قاعدة البيانات كلمة المرور السابقة</translation>
     </message>
@@ -7416,55 +7368,12 @@
         <translation>لم تُزَر</translation>
     </message>
     <message>
-        <source>Today, %1</source>
-        <translation>اليوم، %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>أمس، %1</translation>
-    </message>
-    <message>
         <source>today, %1</source>
         <translation>%1 اليوم</translation>
     </message>
     <message>
         <source>yesterday, %1</source>
         <translation>%1 أمس</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>استُعيدت</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>استُعيدت ملفات ما قبل %1</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>أول عملية نشر</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>نُشر برزم العقد</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>نُشر على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>نُشر على هذا الحاسوب: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>لم يُنشر عبر SSH على أي عقدة</numerusform>
-            <numerusform>نُشر عبر SSH على عقدة واحدة</numerusform>
-            <numerusform>نُشر عبر SSH على عقدتين</numerusform>
-            <numerusform>نُشر عبر SSH على %n عقد</numerusform>
-            <numerusform>نُشر عبر SSH على %n عقدة</numerusform>
-            <numerusform>نُشر عبر SSH على %n عقدة</numerusform>
-        </translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
@@ -7970,6 +7879,78 @@
         <source>is not a regular file; replace it with the original file</source>
         <translation>ليس ملفًا عاديًا؛ استبدل به الملف الأصلي</translation>
     </message>
+    <message>
+        <source>Prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the first database connection, whatever its type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was deployed to or restored in the meantime; nothing was changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the symbolic links</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
+        <translation type="unfinished">يحتاج كل بدء تشغيل إلى ملف password-tmp: القسم 4 من دليل التشغيل. {5 ?}</translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not all nodes returned a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2 as a link to its installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid them, give all analyzers the same installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8190,22 +8171,6 @@
         <translation>النسخ الاحتياطية</translation>
     </message>
     <message>
-        <source>Created</source>
-        <translation>تاريخ الإنشاء</translation>
-    </message>
-    <message>
-        <source>Deployment</source>
-        <translation>عملية النشر</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
         <source>Nodes to restore</source>
         <translation>عقد للاستعادة</translation>
     </message>
@@ -8222,24 +8187,8 @@
         <translation>تتعذر قراءة النسخ الاحتياطية</translation>
     </message>
     <message>
-        <source>No backups yet</source>
-        <translation>لا نسخ احتياطية بعد</translation>
-    </message>
-    <message>
-        <source>Select a backup</source>
-        <translation>حدد نسخة احتياطية</translation>
-    </message>
-    <message>
-        <source>The nodes already have these files</source>
-        <translation>لدى العقد هذه الملفات من قبل</translation>
-    </message>
-    <message>
         <source>Select the nodes to restore</source>
         <translation>حدد العقد المراد استعادتها</translation>
-    </message>
-    <message>
-        <source>Restore the newer backup first</source>
-        <translation>استعد النسخة الاحتياطية الأحدث أولًا</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
@@ -8250,20 +8199,8 @@
         <translation>ينشئ DAS Setup نسخة احتياطية قبل كل عملية نشر.</translation>
     </message>
     <message>
-        <source>Select a backup, then the nodes to restore</source>
-        <translation>حدد نسخة احتياطية ثم العقد المراد استعادتها</translation>
-    </message>
-    <message>
-        <source>Files as they were before %1</source>
-        <translation>الملفات كما كانت قبل %1</translation>
-    </message>
-    <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
         <translation>عبر SSH تُوقَف الخوادم أولًا. للتراجع انشر من جديد.</translation>
-    </message>
-    <message>
-        <source>The current files are kept in a backup, so you can undo this.</source>
-        <translation>تُحفظ الملفات الحالية في نسخة احتياطية، لذلك يمكنك التراجع.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
@@ -8276,29 +8213,6 @@
     <message>
         <source>&amp;Skip edited nodes</source>
         <translation>&amp;تخطي العقد المعدّلة</translation>
-    </message>
-    <message>
-        <source>&amp;Restore nodes</source>
-        <translation>&amp;استعادة العقد</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes</source>
-        <translation>
-            <numerusform>ل&amp;ا عقد للاستعادة</numerusform>
-            <numerusform>&amp;استعادة عقدة واحدة</numerusform>
-            <numerusform>&amp;استعادة عقدتين</numerusform>
-            <numerusform>&amp;استعادة %n عقد</numerusform>
-            <numerusform>&amp;استعادة %n عقدة</numerusform>
-            <numerusform>&amp;استعادة %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restoring node %1 of %2</source>
-        <translation>استعادة العقدة %1 من %2</translation>
-    </message>
-    <message>
-        <source>The files of each node before a deployment.</source>
-        <translation>ملفات كل عقدة قبل عملية النشر.</translation>
     </message>
     <message>
         <source>Files to restore: %1</source>
@@ -8316,20 +8230,81 @@
         </translation>
     </message>
     <message>
-        <source>Stopped. Nothing was restored</source>
-        <translation>أُوقفت العملية. لم يُستعد شيء</translation>
-    </message>
-    <message>
-        <source>All nodes still have their current files.</source>
-        <translation>ما زالت لكل العقد ملفاتها الحالية.</translation>
-    </message>
-    <message>
         <source>The nodes were not restored</source>
         <translation>لم تُستعد العقد</translation>
     </message>
     <message>
-        <source>To undo this, restore the newest backup.</source>
-        <translation>للتراجع استعد أحدث نسخة احتياطية.</translation>
+        <source>Last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %n nodes...</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restoring %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes are restored in one step, which cannot be stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>لا عقد لاستعادتها.</numerusform>
+            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
+            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the last deployment (%1).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
+    </message>
+    <message>
+        <source>To apply the plan again, use the Deploy tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9062,10 +9037,6 @@ before: %2</source>
         <source>Up to date</source>
         <translation>محدّثة</translation>
     </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>النسخ الاحتياطية (%1)</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -9277,20 +9248,12 @@ before: %2</source>
         <translation>ت&amp;صدير...</translation>
     </message>
     <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;طباعة...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG، لصفحات الويب والمحررات...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>&amp;PNG، للمستندات والبريد...</translation>
-    </message>
-    <message>
-        <source>P&amp;DF, for paper...</source>
-        <translation>P&amp;DF، للورق...</translation>
     </message>
     <message>
         <source>View of the cluster</source>
@@ -9311,10 +9274,6 @@ before: %2</source>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>تقرير بصيغة &amp;HTML...</translation>
-    </message>
-    <message>
-        <source>R&amp;eport as PDF...</source>
-        <translation>تقرير بصيغة PD&amp;F...</translation>
     </message>
     <message>
         <source>PNG in &amp;16:9, for a presentation...</source>
@@ -9492,6 +9451,22 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>حُفظ ما أُفسح به المكان، مع ~ في نهاية اسمه.</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
     </message>
 </context>
 <context>
@@ -9697,10 +9672,6 @@ before: %2</source>
         <translation>فشلت عملية النشر</translation>
     </message>
     <message>
-        <source>%1 files changed. You can restore the previous files at any time.</source>
-        <translation>الملفات المتغيرة: %1. يمكنك استعادة الملفات السابقة في أي وقت.</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>ا&amp;ستعادة...</translation>
     </message>
@@ -9769,6 +9740,29 @@ before: %2</source>
             <numerusform>نُشر على %n عقدة</numerusform>
             <numerusform>نُشر على %n عقدة</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>لا عقد لاستعادتها.</numerusform>
+            <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
+            <numerusform>هل تريد استعادة عقدتين؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقد؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
+            <numerusform>هل تريد استعادة %n عقدة؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
+    </message>
+    <message>
+        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10666,18 +10660,6 @@ before: %2</source>
         <source>Cancel</source>
         <translation>إلغاء</translation>
     </message>
-    <message>
-        <source>Compare with plan</source>
-        <translation>مقارنة بخطة</translation>
-    </message>
-    <message>
-        <source>%1 in this plan, %2 in the other</source>
-        <translation>%1 في هذه الخطة، و%2 في الأخرى</translation>
-    </message>
-    <message>
-        <source>Values that differ: %1</source>
-        <translation>القيم المختلفة: %1</translation>
-    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11102,14 +11084,6 @@ before: %2</source>
         <translation>تشغيل ال&amp;خوادم باسم</translation>
     </message>
     <message>
-        <source>same as SSH user</source>
-        <translation>مثل مستخدم SSH</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo.</source>
-        <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. ينتقل DAS Setup إليه عبر sudo.</translation>
-    </message>
-    <message>
         <source>Pass&amp;word for sudo</source>
         <translation>ك&amp;لمة مرور sudo</translation>
     </message>
@@ -11281,16 +11255,51 @@ before: %2</source>
             <numerusform>بقي نحو %n دقيقة.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the unfinished deployment?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %n nodes from the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
     <message>
         <source>Copy the whole runbook</source>
         <translation>نسخ دليل التشغيل كاملًا</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;طباعة...</translation>
     </message>
     <message>
         <source>&amp;Save as...</source>
@@ -11500,10 +11509,6 @@ before: %2</source>
     <message>
         <source>A&amp;ppearance</source>
         <translation>&amp;المظهر</translation>
-    </message>
-    <message>
-        <source>Co&amp;mpare with plan...</source>
-        <translation>م&amp;قارنة بخطة...</translation>
     </message>
 </context>
 <context>
@@ -11791,22 +11796,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG, PNG or PDF file.</source>
-        <translation>يُعدّ الرسم من الخطة؛ ولا يُدخل شيء هنا. المربع الملوّن عليه ملاحظة، تعرضها اللوحة السفلية عند تحديد المربع. ينقلك Enter أو النقر المزدوج إلى صفحة المربع. تتنقل الأسهم من مربع إلى مربع، ويكبّر Ctrl+العجلة، ويعرض F كل شيء. تعرض علامة التبويب «الجدول» الشيء نفسه نصًا. يتصل «اختبار الكل» بكل ما تذكره الخطة ولا يغيّر شيئًا هناك؛ ويظهر ما يجده عند المربعات. يكتب «تصدير» ملفات SVG أو PNG أو PDF.</translation>
-    </message>
-    <message>
-        <source>Printing</source>
-        <translation>تجري الطباعة</translation>
-    </message>
-    <message>
-        <source>Sent to the printer</source>
-        <translation>أُرسل إلى الطابعة</translation>
-    </message>
-    <message>
-        <source>The drawing cannot be printed</source>
-        <translation>تتعذر طباعة الرسم</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>لم يتغير شيء.</translation>
     </message>
@@ -11870,20 +11859,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>For the next reader of this plan</source>
-        <translation>للقارئ التالي لهذه الخطة</translation>
-    </message>
-    <message>
-        <source>It is saved in the plan. Do not enter a password in it.</source>
-        <translation>تُحفظ في الخطة. لا تُدخل فيها كلمة مرور.</translation>
-    </message>
-    <message>
-        <source>Re&amp;mark</source>
-        <translation>&amp;ملاحظة</translation>
-    </message>
-    <message>
-        <source>change of the remark</source>
-        <translation>تغيير الملاحظة</translation>
+        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -171,10 +171,6 @@
         <translation>wurde bearbeitet, nachdem hier ein Schreibvorgang unterbrochen worden war; führen Sie das-setup restore für dieses Installationsverzeichnis aus und prüfen Sie den Unterschied</translation>
     </message>
     <message>
-        <source>was edited after apply.sh deployed it; the deployed version is not available</source>
-        <translation>wurde bearbeitet, seit apply.sh sie geschrieben hat, und apply.sh behält keine Kopie dessen, was es schreibt</translation>
-    </message>
-    <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
         <translation>%1 hat nicht die Form FILE//XPATH,false; korrigieren oder entfernen Sie die Zeile</translation>
     </message>
@@ -4403,14 +4399,6 @@
         </translation>
     </message>
     <message>
-        <source>The printer %1 does not respond. Check that it is on, or export a PDF file.</source>
-        <translation>Der Drucker %1 nimmt die Seite nicht an. Prüfen Sie, ob er eingeschaltet ist, oder exportieren Sie eine PDF-Datei.</translation>
-    </message>
-    <message>
-        <source>Printing on %1 was interrupted.</source>
-        <translation>Der Druck auf %1 wurde abgebrochen.</translation>
-    </message>
-    <message>
         <source>HBase master</source>
         <translation>HBase-Master</translation>
     </message>
@@ -4493,10 +4481,6 @@
     <message>
         <source>JSON file with the passwords, readable only by you</source>
         <translation>JSON-Datei mit den Passwörtern; nur ihr Besitzer darf sie lesen können</translation>
-    </message>
-    <message>
-        <source>Prints a JSON array</source>
-        <translation>Ein JSON-Array ausgeben</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
@@ -4719,10 +4703,6 @@
         <translation>Es gibt keine Seite %1. Seiten: %2.</translation>
     </message>
     <message>
-        <source>belongs to another version of DAS Setup; install das-setup again</source>
-        <translation>gehört zu einer anderen Version von DAS Setup; installieren Sie das-setup neu</translation>
-    </message>
-    <message>
         <source>the output is incomplete: writing failed</source>
         <translation>die Ausgabe konnte nicht vollständig geschrieben werden</translation>
     </message>
@@ -4783,16 +4763,8 @@
         <translation>Kopieren Sie das ZIP hinüber, und führen Sie dort dies aus. apply.sh prüft jede Datei und behält eine Sicherung.</translation>
     </message>
     <message>
-        <source>Create the symbolic link</source>
-        <translation>Symbolischen Link erstellen</translation>
-    </message>
-    <message>
         <source>Encrypt the passwords</source>
         <translation>Passwörter verschlüsseln</translation>
-    </message>
-    <message>
-        <source>It asks for the keystore password.</source>
-        <translation>Es wird nach dem Passwort des Keystores gefragt.</translation>
     </message>
     <message>
         <source>Start the receiver</source>
@@ -4847,20 +4819,12 @@
         <translation>Warten Sie dazwischen nicht.</translation>
     </message>
     <message>
-        <source>Each start needs the file password-tmp. See section 4 of the runbook.</source>
-        <translation>Jeder Start braucht eine Datei password-tmp: Abschnitt 4 des Runbooks.</translation>
-    </message>
-    <message>
         <source>Create the databases</source>
         <translation>Datenbanken anlegen</translation>
     </message>
     <message>
         <source>Add the host names</source>
         <translation>Hostnamen eintragen</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS.</source>
-        <translation>Auf jedem Knoten in /etc/hosts, sofern das DNS sie nicht kennt.</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -5537,10 +5501,6 @@
     <message>
         <source>The SSH user. Default: from your SSH configuration</source>
         <translation>Das Konto für die Anmeldung; ohne Angabe das der SSH-Konfiguration</translation>
-    </message>
-    <message>
-        <source>The user that runs the servers, if it is not the SSH user. Requires sudo</source>
-        <translation>Das Konto, dem die Installationsverzeichnisse gehören und unter dem die Server laufen, falls es ein anderes ist; der Wechsel erfolgt mit sudo, und die Namen der Knoten kommen in ihre hosts-Dateien</translation>
     </message>
     <message>
         <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
@@ -6239,10 +6199,6 @@
     <message>
         <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
         <translation>Einmal, als Superuser von HDFS, für das Konto, unter dem die Server laufen. Es muss auf jedem Knoten dasselbe sein, oder HADOOP_USER_NAME ist für alle gesetzt.</translation>
-    </message>
-    <message>
-        <source>Only needed if apply.sh has no permission to create it. Run as root.</source>
-        <translation>apply.sh legt ihn auf den Analyzern an, wenn dessen Benutzer das darf; sonst legen Sie ihn vorher als root an.</translation>
     </message>
     <message>
         <source>SSH could not connect: run ssh with its address to see the reason</source>
@@ -7159,10 +7115,6 @@
         <translation>Starten Sie alle Indexer. Solange er wartet, meldet dieser Knoten neue Mitglieder evtl. verspätet: Prüfen Sie in zwei Minuten erneut</translation>
     </message>
     <message>
-        <source>Lists the values that differ from another plan</source>
-        <translation>Listet die Werte auf, die von einem anderen Plan abweichen</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>startet zusammen mit allen anderen neu; die Datenbank muss das vorige Passwort annehmen</translation>
     </message>
@@ -7380,51 +7332,12 @@
         <translation>nicht besucht</translation>
     </message>
     <message>
-        <source>Today, %1</source>
-        <translation>Heute, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Gestern, %1</translation>
-    </message>
-    <message>
         <source>today, %1</source>
         <translation>heute, %1</translation>
     </message>
     <message>
         <source>yesterday, %1</source>
         <translation>gestern, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Dateien von vor %1 wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Erste Bereitstellung</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Mit Knoten-Bundles bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Auf diesem Rechner bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Auf diesem Rechner bereitgestellt: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Über SSH auf %n Knoten bereitgestellt</numerusform>
-            <numerusform>Über SSH auf %n Knoten bereitgestellt</numerusform>
-        </translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
@@ -7902,6 +7815,78 @@
         <source>is not a regular file; replace it with the original file</source>
         <translation>ist keine reguläre Datei; ersetzen Sie sie durch die Originaldatei</translation>
     </message>
+    <message>
+        <source>Prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the first database connection, whatever its type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was deployed to or restored in the meantime; nothing was changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the symbolic links</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
+        <translation type="unfinished">Jeder Start braucht eine Datei password-tmp: Abschnitt 4 des Runbooks. {5 ?}</translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not all nodes returned a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2 as a link to its installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid them, give all analyzers the same installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8106,22 +8091,6 @@
         <translation>Sicherungen</translation>
     </message>
     <message>
-        <source>Created</source>
-        <translation>Erstellt</translation>
-    </message>
-    <message>
-        <source>Deployment</source>
-        <translation>Bereitstellung</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
         <source>Nodes to restore</source>
         <translation>Wiederherzustellende Knoten</translation>
     </message>
@@ -8138,24 +8107,8 @@
         <translation>Die Sicherungen können nicht gelesen werden</translation>
     </message>
     <message>
-        <source>No backups yet</source>
-        <translation>Noch keine Sicherungen</translation>
-    </message>
-    <message>
-        <source>Select a backup</source>
-        <translation>Wählen Sie eine Sicherung aus</translation>
-    </message>
-    <message>
-        <source>The nodes already have these files</source>
-        <translation>Die Knoten haben diese Dateien bereits</translation>
-    </message>
-    <message>
         <source>Select the nodes to restore</source>
         <translation>Wählen Sie die wiederherzustellenden Knoten aus</translation>
-    </message>
-    <message>
-        <source>Restore the newer backup first</source>
-        <translation>Stellen Sie zuerst die neuere Sicherung wieder her</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
@@ -8166,20 +8119,8 @@
         <translation>DAS Setup erstellt vor jeder Bereitstellung eine Sicherung.</translation>
     </message>
     <message>
-        <source>Select a backup, then the nodes to restore</source>
-        <translation>Wählen Sie eine Sicherung und dann die Knoten aus</translation>
-    </message>
-    <message>
-        <source>Files as they were before %1</source>
-        <translation>Dateien im Stand von vor %1</translation>
-    </message>
-    <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
         <translation>Über SSH werden die Server zuerst gestoppt. Um das rückgängig zu machen, stellen Sie erneut bereit.</translation>
-    </message>
-    <message>
-        <source>The current files are kept in a backup, so you can undo this.</source>
-        <translation>Die jetzigen Dateien bleiben in einer Sicherung; Sie können das rückgängig machen.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
@@ -8194,25 +8135,6 @@
         <translation>Bearbeitete Knoten übersprin&amp;gen</translation>
     </message>
     <message>
-        <source>&amp;Restore nodes</source>
-        <translation>Knoten &amp;wiederherstellen</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten &amp;wiederherstellen</numerusform>
-            <numerusform>%n Knoten &amp;wiederherstellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restoring node %1 of %2</source>
-        <translation>Knoten %1 von %2 wird wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>The files of each node before a deployment.</source>
-        <translation>Die Dateien jedes Knotens vor einer Bereitstellung.</translation>
-    </message>
-    <message>
         <source>Files to restore: %1</source>
         <translation>Wiederherzustellende Dateien: %1</translation>
     </message>
@@ -8224,20 +8146,69 @@
         </translation>
     </message>
     <message>
-        <source>Stopped. Nothing was restored</source>
-        <translation>Abgebrochen. Nichts wurde wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>All nodes still have their current files.</source>
-        <translation>Alle Knoten haben noch ihre jetzigen Dateien.</translation>
-    </message>
-    <message>
         <source>The nodes were not restored</source>
         <translation>Die Knoten wurden nicht wiederhergestellt</translation>
     </message>
     <message>
-        <source>To undo this, restore the newest backup.</source>
-        <translation>Um das rückgängig zu machen, stellen Sie die neueste Sicherung wieder her.</translation>
+        <source>Last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %n nodes...</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restoring %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes are restored in one step, which cannot be stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>%n Knoten wiederherstellen?</numerusform>
+            <numerusform>%n Knoten wiederherstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the last deployment (%1).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation type="unfinished">&amp;Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
+    </message>
+    <message>
+        <source>To apply the plan again, use the Deploy tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8918,10 +8889,6 @@ vorher: %2</translation>
         <source>Up to date</source>
         <translation>Aktuell</translation>
     </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Sicherungen (%1)</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -9129,20 +9096,12 @@ vorher: %2</translation>
         <translation>E&amp;xportieren...</translation>
     </message>
     <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Drucken...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG, für Webseiten und Editoren...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
-    </message>
-    <message>
-        <source>P&amp;DF, for paper...</source>
-        <translation>P&amp;DF, für Papier...</translation>
     </message>
     <message>
         <source>View of the cluster</source>
@@ -9163,10 +9122,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>Bericht als &amp;HTML...</translation>
-    </message>
-    <message>
-        <source>R&amp;eport as PDF...</source>
-        <translation>&amp;Bericht als PDF...</translation>
     </message>
     <message>
         <source>PNG in &amp;16:9, for a presentation...</source>
@@ -9340,6 +9295,22 @@ vorher: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>Was dafür Platz machen musste, bleibt erhalten, mit ~ am Ende des Namens.</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -9537,10 +9508,6 @@ vorher: %2</translation>
         <translation>Die Bereitstellung ist fehlgeschlagen</translation>
     </message>
     <message>
-        <source>%1 files changed. You can restore the previous files at any time.</source>
-        <translation>%1 Dateien geändert. Sie können die vorherigen Dateien jederzeit wiederherstellen.</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>&amp;Wiederherstellen...</translation>
     </message>
@@ -9585,6 +9552,25 @@ vorher: %2</translation>
             <numerusform>Auf %n Knoten bereitgestellt</numerusform>
             <numerusform>Auf %n Knoten bereitgestellt</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>%n Knoten wiederherstellen?</numerusform>
+            <numerusform>%n Knoten wiederherstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
+    </message>
+    <message>
+        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10390,18 +10376,6 @@ vorher: %2</translation>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
-    <message>
-        <source>Compare with plan</source>
-        <translation>Mit Plan vergleichen</translation>
-    </message>
-    <message>
-        <source>%1 in this plan, %2 in the other</source>
-        <translation>%1 in diesem Plan, %2 im anderen</translation>
-    </message>
-    <message>
-        <source>Values that differ: %1</source>
-        <translation>Abweichende Werte: %1</translation>
-    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10802,14 +10776,6 @@ vorher: %2</translation>
         <translation>Ser&amp;ver laufen als</translation>
     </message>
     <message>
-        <source>same as SSH user</source>
-        <translation>wie SSH-Benutzer</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo.</source>
-        <translation>Der Benutzer, dem die Installationsverzeichnisse gehören und der die Server ausführt. DAS Setup wechselt mit sudo zu ihm.</translation>
-    </message>
-    <message>
         <source>Pass&amp;word for sudo</source>
         <translation>Passwort &amp;für sudo</translation>
     </message>
@@ -10949,16 +10915,47 @@ vorher: %2</translation>
             <numerusform>Noch etwa %n Minuten.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the unfinished deployment?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %n nodes from the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
     <message>
         <source>Copy the whole runbook</source>
         <translation>Das ganze Runbook kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Drucken...</translation>
     </message>
     <message>
         <source>&amp;Save as...</source>
@@ -11168,10 +11165,6 @@ vorher: %2</translation>
     <message>
         <source>A&amp;ppearance</source>
         <translation>&amp;Erscheinungsbild</translation>
-    </message>
-    <message>
-        <source>Co&amp;mpare with plan...</source>
-        <translation>Mit Plan &amp;vergleichen...</translation>
     </message>
 </context>
 <context>
@@ -11447,22 +11440,6 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG, PNG or PDF file.</source>
-        <translation>Die Zeichnung entsteht aus dem Plan; eingegeben wird hier nichts. Ein farbiges Feld hat ein Problem; der Bereich darunter nennt ihn, wenn das Feld ausgewählt ist. Die Eingabetaste oder ein Doppelklick öffnet die Seite des Feldes. Die Pfeiltasten gehen von Feld zu Feld, Strg+Mausrad zoomt, F zeigt alles. Die Registerkarte „Tabelle“ zeigt dasselbe als Text. „Alle testen“ verbindet sich mit allem, was der Plan nennt, und ändert dort nichts; das Ergebnis erscheint an den Feldern. „Exportieren“ schreibt SVG, PNG oder PDF.</translation>
-    </message>
-    <message>
-        <source>Printing</source>
-        <translation>Druck</translation>
-    </message>
-    <message>
-        <source>Sent to the printer</source>
-        <translation>An den Drucker gesendet</translation>
-    </message>
-    <message>
-        <source>The drawing cannot be printed</source>
-        <translation>Die Zeichnung lässt sich nicht drucken</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Nichts wurde geändert.</translation>
     </message>
@@ -11522,20 +11499,8 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>For the next reader of this plan</source>
-        <translation>Für alle, die diesen Plan als Nächste lesen</translation>
-    </message>
-    <message>
-        <source>It is saved in the plan. Do not enter a password in it.</source>
-        <translation>Sie wird im Plan gespeichert. Geben Sie hier kein Passwort ein.</translation>
-    </message>
-    <message>
-        <source>Re&amp;mark</source>
-        <translation>An&amp;merkung</translation>
-    </message>
-    <message>
-        <source>change of the remark</source>
-        <translation>Änderung der Anmerkung</translation>
+        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -67,13 +67,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Deployed to %n node over SSH</numerusform>
-            <numerusform>Deployed to %n nodes over SSH</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n connections not tested</source>
         <translation>
             <numerusform>%n connection not tested</numerusform>
@@ -160,17 +153,31 @@
 <context>
     <name>das::BackupsTarget</name>
     <message numerus="yes">
-        <source>&amp;Restore %n nodes</source>
-        <translation>
-            <numerusform>&amp;Restore %n node</numerusform>
-            <numerusform>&amp;Restore %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
         <translation>
             <numerusform>%n node restored to the files before %1</numerusform>
             <numerusform>%n nodes restored to the files before %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %n nodes...</source>
+        <translation>
+            <numerusform>&amp;Restore %n node...</numerusform>
+            <numerusform>&amp;Restore %n nodes...</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restoring %n nodes</source>
+        <translation>
+            <numerusform>Restoring %n node</numerusform>
+            <numerusform>Restoring %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>Restore %n node?</numerusform>
+            <numerusform>Restore %n nodes?</numerusform>
         </translation>
     </message>
 </context>
@@ -356,6 +363,13 @@
         <translation>
             <numerusform>Deployed to %n node</numerusform>
             <numerusform>Deployed to %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation>
+            <numerusform>Restore %n node?</numerusform>
+            <numerusform>Restore %n nodes?</numerusform>
         </translation>
     </message>
 </context>
@@ -645,6 +659,13 @@
         <translation>
             <numerusform>About %n minute left.</numerusform>
             <numerusform>About %n minutes left.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %n nodes from the cluster?</source>
+        <translation>
+            <numerusform>Remove %n node from the cluster?</numerusform>
+            <numerusform>Remove %n nodes from the cluster?</numerusform>
         </translation>
     </message>
 </context>

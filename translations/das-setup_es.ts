@@ -171,10 +171,6 @@
         <translation>se modificó después de que se interrumpiera aquí un apply; ejecute das-setup restore sobre la instalación y revise la diferencia</translation>
     </message>
     <message>
-        <source>was edited after apply.sh deployed it; the deployed version is not available</source>
-        <translation>se modificó después de que apply.sh lo escribiera, y apply.sh no guarda copia de lo que escribe</translation>
-    </message>
-    <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
         <translation>%1 no tiene la forma ARCHIVO//XPATH,false; corrija la línea o elimínela</translation>
     </message>
@@ -4403,14 +4399,6 @@
         </translation>
     </message>
     <message>
-        <source>The printer %1 does not respond. Check that it is on, or export a PDF file.</source>
-        <translation>La impresora %1 no acepta la página. Compruebe si está encendida o exporte un archivo PDF.</translation>
-    </message>
-    <message>
-        <source>Printing on %1 was interrupted.</source>
-        <translation>La impresión en %1 se interrumpió.</translation>
-    </message>
-    <message>
         <source>HBase master</source>
         <translation>Master de HBase</translation>
     </message>
@@ -4493,10 +4481,6 @@
     <message>
         <source>JSON file with the passwords, readable only by you</source>
         <translation>Archivo JSON con las contraseñas; solo su propietario debe poder leerlo</translation>
-    </message>
-    <message>
-        <source>Prints a JSON array</source>
-        <translation>Muestra una matriz JSON</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
@@ -4719,10 +4703,6 @@
         <translation>No existe la página %1. Páginas: %2.</translation>
     </message>
     <message>
-        <source>belongs to another version of DAS Setup; install das-setup again</source>
-        <translation>pertenece a otra versión de DAS Setup; instale das-setup de nuevo</translation>
-    </message>
-    <message>
         <source>the output is incomplete: writing failed</source>
         <translation>no se pudo escribir la salida completa</translation>
     </message>
@@ -4783,16 +4763,8 @@
         <translation>Copie el zip al nodo y ejecute esto allí. apply.sh comprueba cada archivo y guarda una copia de seguridad.</translation>
     </message>
     <message>
-        <source>Create the symbolic link</source>
-        <translation>Crear el enlace simbólico</translation>
-    </message>
-    <message>
         <source>Encrypt the passwords</source>
         <translation>Cifrar las contraseñas</translation>
-    </message>
-    <message>
-        <source>It asks for the keystore password.</source>
-        <translation>Pide la contraseña del almacén de claves.</translation>
     </message>
     <message>
         <source>Start the receiver</source>
@@ -4847,20 +4819,12 @@
         <translation>No espere entre uno y otro.</translation>
     </message>
     <message>
-        <source>Each start needs the file password-tmp. See section 4 of the runbook.</source>
-        <translation>Cada arranque necesita un archivo password-tmp: sección 4 del runbook.</translation>
-    </message>
-    <message>
         <source>Create the databases</source>
         <translation>Crear las bases de datos</translation>
     </message>
     <message>
         <source>Add the host names</source>
         <translation>Añadir los nombres de host</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS.</source>
-        <translation>En todos los nodos, en /etc/hosts, salvo que el DNS los conozca.</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -5537,10 +5501,6 @@
     <message>
         <source>The SSH user. Default: from your SSH configuration</source>
         <translation>La cuenta con que iniciar sesión; si no se indica, la de la configuración de SSH</translation>
-    </message>
-    <message>
-        <source>The user that runs the servers, if it is not the SSH user. Requires sudo</source>
-        <translation>La cuenta propietaria de las instalaciones que ejecuta los servidores, si es otra; se llega a ella con sudo, y los nombres de los nodos se añaden a sus archivos hosts</translation>
     </message>
     <message>
         <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
@@ -6239,10 +6199,6 @@
     <message>
         <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
         <translation>Una vez, como superusuario de HDFS, para la cuenta que ejecuta los servidores. Debe ser la misma en todos los nodos, o HADOOP_USER_NAME estar definido para todos.</translation>
-    </message>
-    <message>
-        <source>Only needed if apply.sh has no permission to create it. Run as root.</source>
-        <translation>apply.sh lo crea en los analizadores si su usuario puede; si no, créelo antes como root.</translation>
     </message>
     <message>
         <source>SSH could not connect: run ssh with its address to see the reason</source>
@@ -7159,10 +7115,6 @@
         <translation>Arranque todos los indexadores. Mientras espera, este nodo puede registrar tarde los miembros nuevos: verifique de nuevo en dos minutos</translation>
     </message>
     <message>
-        <source>Lists the values that differ from another plan</source>
-        <translation>Enumera los valores que difieren de otro plan</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>se reinicia junto con todos los demás; la base de datos debe aceptar la contraseña anterior</translation>
     </message>
@@ -7380,51 +7332,12 @@
         <translation>no visitado</translation>
     </message>
     <message>
-        <source>Today, %1</source>
-        <translation>Hoy, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Ayer, %1</translation>
-    </message>
-    <message>
         <source>today, %1</source>
         <translation>hoy, %1</translation>
     </message>
     <message>
         <source>yesterday, %1</source>
         <translation>ayer, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Restaurado</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Restaurados los archivos anteriores a %1</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Primer despliegue</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Desplegado con paquetes de nodo</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Desplegado en este equipo</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Desplegado en este equipo: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Desplegado por SSH en %n nodo</numerusform>
-            <numerusform>Desplegado por SSH en %n nodos</numerusform>
-        </translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
@@ -7902,6 +7815,78 @@
         <source>is not a regular file; replace it with the original file</source>
         <translation>no es un archivo normal; sustitúyalo por el archivo original</translation>
     </message>
+    <message>
+        <source>Prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the first database connection, whatever its type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was deployed to or restored in the meantime; nothing was changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the symbolic links</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
+        <translation type="unfinished">Cada arranque necesita un archivo password-tmp: sección 4 del runbook. {5 ?}</translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not all nodes returned a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2 as a link to its installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid them, give all analyzers the same installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8106,22 +8091,6 @@
         <translation>Copias de seguridad</translation>
     </message>
     <message>
-        <source>Created</source>
-        <translation>Creada</translation>
-    </message>
-    <message>
-        <source>Deployment</source>
-        <translation>Despliegue</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
         <source>Nodes to restore</source>
         <translation>Nodos por restaurar</translation>
     </message>
@@ -8138,24 +8107,8 @@
         <translation>No se pueden leer las copias de seguridad</translation>
     </message>
     <message>
-        <source>No backups yet</source>
-        <translation>Aún no hay copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Select a backup</source>
-        <translation>Seleccione una copia de seguridad</translation>
-    </message>
-    <message>
-        <source>The nodes already have these files</source>
-        <translation>Los nodos ya tienen estos archivos</translation>
-    </message>
-    <message>
         <source>Select the nodes to restore</source>
         <translation>Seleccione los nodos por restaurar</translation>
-    </message>
-    <message>
-        <source>Restore the newer backup first</source>
-        <translation>Restaure primero la copia de seguridad más reciente</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
@@ -8166,20 +8119,8 @@
         <translation>DAS Setup crea una copia de seguridad antes de cada despliegue.</translation>
     </message>
     <message>
-        <source>Select a backup, then the nodes to restore</source>
-        <translation>Seleccione una copia de seguridad y luego los nodos por restaurar</translation>
-    </message>
-    <message>
-        <source>Files as they were before %1</source>
-        <translation>Archivos tal como estaban antes de %1</translation>
-    </message>
-    <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
         <translation>Por SSH, primero se detienen los servidores. Para deshacerlo, despliegue de nuevo.</translation>
-    </message>
-    <message>
-        <source>The current files are kept in a backup, so you can undo this.</source>
-        <translation>Los archivos actuales se guardan en una copia de seguridad, así que puede deshacerlo.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
@@ -8194,25 +8135,6 @@
         <translation>Om&amp;itir nodos editados</translation>
     </message>
     <message>
-        <source>&amp;Restore nodes</source>
-        <translation>Re&amp;staurar nodos</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes</source>
-        <translation>
-            <numerusform>Re&amp;staurar %n nodo</numerusform>
-            <numerusform>Re&amp;staurar %n nodos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restoring node %1 of %2</source>
-        <translation>Restaurando el nodo %1 de %2</translation>
-    </message>
-    <message>
-        <source>The files of each node before a deployment.</source>
-        <translation>Los archivos de cada nodo antes de un despliegue.</translation>
-    </message>
-    <message>
         <source>Files to restore: %1</source>
         <translation>Archivos por restaurar: %1</translation>
     </message>
@@ -8224,20 +8146,69 @@
         </translation>
     </message>
     <message>
-        <source>Stopped. Nothing was restored</source>
-        <translation>Detenido. No se restauró nada</translation>
-    </message>
-    <message>
-        <source>All nodes still have their current files.</source>
-        <translation>Todos los nodos conservan sus archivos actuales.</translation>
-    </message>
-    <message>
         <source>The nodes were not restored</source>
         <translation>No se restauraron los nodos</translation>
     </message>
     <message>
-        <source>To undo this, restore the newest backup.</source>
-        <translation>Para deshacerlo, restaure la copia de seguridad más reciente.</translation>
+        <source>Last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %n nodes...</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restoring %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes are restored in one step, which cannot be stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>¿Restaurar %n nodo?</numerusform>
+            <numerusform>¿Restaurar %n nodos?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the last deployment (%1).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>To apply the plan again, use the Deploy tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8918,10 +8889,6 @@ antes: %2</translation>
         <source>Up to date</source>
         <translation>Al día</translation>
     </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Copias de seguridad (%1)</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -9129,20 +9096,12 @@ antes: %2</translation>
         <translation>&amp;Exportar...</translation>
     </message>
     <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimir...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG, para páginas web y editores...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>P&amp;NG, para documentos y correo...</translation>
-    </message>
-    <message>
-        <source>P&amp;DF, for paper...</source>
-        <translation>PD&amp;F, para papel...</translation>
     </message>
     <message>
         <source>View of the cluster</source>
@@ -9163,10 +9122,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>Infor&amp;me en HTML...</translation>
-    </message>
-    <message>
-        <source>R&amp;eport as PDF...</source>
-        <translation>Inf&amp;orme en PDF...</translation>
     </message>
     <message>
         <source>PNG in &amp;16:9, for a presentation...</source>
@@ -9340,6 +9295,22 @@ antes: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>Lo que tuvo que dejar sitio se conserva, con ~ al final del nombre.</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
     </message>
 </context>
 <context>
@@ -9537,10 +9508,6 @@ antes: %2</translation>
         <translation>El despliegue ha fallado</translation>
     </message>
     <message>
-        <source>%1 files changed. You can restore the previous files at any time.</source>
-        <translation>%1 archivos cambiados. Puede restaurar los archivos anteriores en cualquier momento.</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>Re&amp;staurar...</translation>
     </message>
@@ -9585,6 +9552,25 @@ antes: %2</translation>
             <numerusform>Desplegado en %n nodo</numerusform>
             <numerusform>Desplegado en %n nodos</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>¿Restaurar %n nodo?</numerusform>
+            <numerusform>¿Restaurar %n nodos?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10390,18 +10376,6 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
-    <message>
-        <source>Compare with plan</source>
-        <translation>Comparar con un plan</translation>
-    </message>
-    <message>
-        <source>%1 in this plan, %2 in the other</source>
-        <translation>%1 en este plan, %2 en el otro</translation>
-    </message>
-    <message>
-        <source>Values that differ: %1</source>
-        <translation>Valores que difieren: %1</translation>
-    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10802,14 +10776,6 @@ antes: %2</translation>
         <translation>E&amp;jecutar servidores como</translation>
     </message>
     <message>
-        <source>same as SSH user</source>
-        <translation>igual que el usuario de SSH</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo.</source>
-        <translation>El usuario propietario de las instalaciones que ejecuta los servidores. DAS Setup cambia a él con sudo.</translation>
-    </message>
-    <message>
         <source>Pass&amp;word for sudo</source>
         <translation>Con&amp;traseña de sudo</translation>
     </message>
@@ -10949,16 +10915,47 @@ antes: %2</translation>
             <numerusform>Quedan alrededor de %n minutos.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the unfinished deployment?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %n nodes from the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
     <message>
         <source>Copy the whole runbook</source>
         <translation>Copiar el runbook completo</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimir...</translation>
     </message>
     <message>
         <source>&amp;Save as...</source>
@@ -11168,10 +11165,6 @@ antes: %2</translation>
     <message>
         <source>A&amp;ppearance</source>
         <translation>A&amp;pariencia</translation>
-    </message>
-    <message>
-        <source>Co&amp;mpare with plan...</source>
-        <translation>Co&amp;mparar con un plan...</translation>
     </message>
 </context>
 <context>
@@ -11447,22 +11440,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG, PNG or PDF file.</source>
-        <translation>El dibujo se crea a partir del plan; aquí no se introduce nada. Un recuadro en color tiene un problema, que el panel de abajo describe al seleccionarlo. Intro o doble clic lleva a la página del recuadro. Las flechas van de recuadro en recuadro, Ctrl+rueda cambia el zoom y F lo muestra todo. La pestaña Tabla contiene lo mismo como texto. Probar todo se conecta a todo lo que indica el plan y no cambia nada en ello; el resultado aparece en los recuadros. Exportar escribe SVG, PNG o PDF.</translation>
-    </message>
-    <message>
-        <source>Printing</source>
-        <translation>Imprimiendo</translation>
-    </message>
-    <message>
-        <source>Sent to the printer</source>
-        <translation>Enviado a la impresora</translation>
-    </message>
-    <message>
-        <source>The drawing cannot be printed</source>
-        <translation>No se puede imprimir el dibujo</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>No se cambió nada.</translation>
     </message>
@@ -11522,20 +11499,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>For the next reader of this plan</source>
-        <translation>Para quien lea este plan después</translation>
-    </message>
-    <message>
-        <source>It is saved in the plan. Do not enter a password in it.</source>
-        <translation>Se guarda en el plan. No escriba aquí ninguna contraseña.</translation>
-    </message>
-    <message>
-        <source>Re&amp;mark</source>
-        <translation>Co&amp;mentario</translation>
-    </message>
-    <message>
-        <source>change of the remark</source>
-        <translation>cambio del comentario</translation>
+        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

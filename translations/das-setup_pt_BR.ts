@@ -171,10 +171,6 @@
         <translation>foi editado depois que uma aplicação foi interrompida aqui; execute das-setup restore no diretório de instalação e veja a diferença</translation>
     </message>
     <message>
-        <source>was edited after apply.sh deployed it; the deployed version is not available</source>
-        <translation>foi editado depois que apply.sh o gravou, e apply.sh não guarda cópia do que grava</translation>
-    </message>
-    <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
         <translation>%1 não está no formato FILE//XPATH,false; corrija a linha ou remova-a</translation>
     </message>
@@ -4403,14 +4399,6 @@
         </translation>
     </message>
     <message>
-        <source>The printer %1 does not respond. Check that it is on, or export a PDF file.</source>
-        <translation>A impressora %1 não aceita a página. Veja se ela está ligada ou exporte um arquivo PDF.</translation>
-    </message>
-    <message>
-        <source>Printing on %1 was interrupted.</source>
-        <translation>A impressão em %1 foi interrompida.</translation>
-    </message>
-    <message>
         <source>HBase master</source>
         <translation>HBase master</translation>
     </message>
@@ -4493,10 +4481,6 @@
     <message>
         <source>JSON file with the passwords, readable only by you</source>
         <translation>Arquivo JSON com as senhas; só o dono dele pode ter permissão de leitura</translation>
-    </message>
-    <message>
-        <source>Prints a JSON array</source>
-        <translation>Imprime um array JSON</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
@@ -4719,10 +4703,6 @@
         <translation>Não existe a página %1. Páginas: %2.</translation>
     </message>
     <message>
-        <source>belongs to another version of DAS Setup; install das-setup again</source>
-        <translation>pertence a outra versão do DAS Setup; instale o das-setup novamente</translation>
-    </message>
-    <message>
         <source>the output is incomplete: writing failed</source>
         <translation>não foi possível gravar a saída até o fim</translation>
     </message>
@@ -4783,16 +4763,8 @@
         <translation>Copie o zip para o nó e execute isto lá. O apply.sh verifica cada arquivo e mantém um backup.</translation>
     </message>
     <message>
-        <source>Create the symbolic link</source>
-        <translation>Criar o link simbólico</translation>
-    </message>
-    <message>
         <source>Encrypt the passwords</source>
         <translation>Criptografar as senhas</translation>
-    </message>
-    <message>
-        <source>It asks for the keystore password.</source>
-        <translation>A senha da keystore é solicitada.</translation>
     </message>
     <message>
         <source>Start the receiver</source>
@@ -4847,20 +4819,12 @@
         <translation>Não espere entre um e outro.</translation>
     </message>
     <message>
-        <source>Each start needs the file password-tmp. See section 4 of the runbook.</source>
-        <translation>Cada inicialização precisa de um arquivo password-tmp: seção 4 do runbook.</translation>
-    </message>
-    <message>
         <source>Create the databases</source>
         <translation>Criar os bancos de dados</translation>
     </message>
     <message>
         <source>Add the host names</source>
         <translation>Adicionar os nomes de host</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS.</source>
-        <translation>Em cada nó, em /etc/hosts, a menos que o DNS os conheça.</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -5537,10 +5501,6 @@
     <message>
         <source>The SSH user. Default: from your SSH configuration</source>
         <translation>A conta com que se autenticar; sem ela, a da configuração do SSH</translation>
-    </message>
-    <message>
-        <source>The user that runs the servers, if it is not the SSH user. Requires sudo</source>
-        <translation>A conta dona dos diretórios de instalação, que executa os servidores, se for outra; chega-se a ela com sudo, e os nomes dos nós vão para os arquivos hosts deles</translation>
     </message>
     <message>
         <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
@@ -6239,10 +6199,6 @@
     <message>
         <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
         <translation>Uma vez, como superusuário do HDFS, para a conta que executa os servidores. Ela deve ser a mesma em todos os nós, ou HADOOP_USER_NAME deve estar definido para todos.</translation>
-    </message>
-    <message>
-        <source>Only needed if apply.sh has no permission to create it. Run as root.</source>
-        <translation>apply.sh o cria nos analisadores, se o usuário dele puder; senão, crie-o antes como root.</translation>
     </message>
     <message>
         <source>SSH could not connect: run ssh with its address to see the reason</source>
@@ -7159,10 +7115,6 @@
         <translation>Inicie todos os indexadores. Enquanto espera, este nó pode registrar novos membros com atraso: verifique de novo em dois minutos</translation>
     </message>
     <message>
-        <source>Lists the values that differ from another plan</source>
-        <translation>Lista os valores que diferem de outro plano</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>reinicia junto com todos os outros; o banco de dados deve aceitar a senha anterior</translation>
     </message>
@@ -7380,51 +7332,12 @@
         <translation>não visitado</translation>
     </message>
     <message>
-        <source>Today, %1</source>
-        <translation>Hoje, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Ontem, %1</translation>
-    </message>
-    <message>
         <source>today, %1</source>
         <translation>hoje, %1</translation>
     </message>
     <message>
         <source>yesterday, %1</source>
         <translation>ontem, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Restaurado</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Restaurados os arquivos anteriores a %1</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Primeira implantação</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Implantado com bundles de nó</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Implantado neste computador</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Implantado neste computador: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Implantado por SSH em %n nó</numerusform>
-            <numerusform>Implantado por SSH em %n nós</numerusform>
-        </translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
@@ -7902,6 +7815,78 @@
         <source>is not a regular file; replace it with the original file</source>
         <translation>não é um arquivo comum; substitua-o pelo arquivo original</translation>
     </message>
+    <message>
+        <source>Prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the first database connection, whatever its type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was deployed to or restored in the meantime; nothing was changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the symbolic links</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
+        <translation type="unfinished">Cada inicialização precisa de um arquivo password-tmp: seção 4 do runbook. {5 ?}</translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not all nodes returned a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2 as a link to its installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid them, give all analyzers the same installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8106,22 +8091,6 @@
         <translation>Backups</translation>
     </message>
     <message>
-        <source>Created</source>
-        <translation>Criado</translation>
-    </message>
-    <message>
-        <source>Deployment</source>
-        <translation>Implantação</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
         <source>Nodes to restore</source>
         <translation>Nós a restaurar</translation>
     </message>
@@ -8138,24 +8107,8 @@
         <translation>Não é possível ler os backups</translation>
     </message>
     <message>
-        <source>No backups yet</source>
-        <translation>Ainda não há backups</translation>
-    </message>
-    <message>
-        <source>Select a backup</source>
-        <translation>Selecione um backup</translation>
-    </message>
-    <message>
-        <source>The nodes already have these files</source>
-        <translation>Os nós já têm estes arquivos</translation>
-    </message>
-    <message>
         <source>Select the nodes to restore</source>
         <translation>Selecione os nós a restaurar</translation>
-    </message>
-    <message>
-        <source>Restore the newer backup first</source>
-        <translation>Restaure primeiro o backup mais recente</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
@@ -8166,20 +8119,8 @@
         <translation>O DAS Setup cria um backup antes de cada implantação.</translation>
     </message>
     <message>
-        <source>Select a backup, then the nodes to restore</source>
-        <translation>Selecione um backup e depois os nós a restaurar</translation>
-    </message>
-    <message>
-        <source>Files as they were before %1</source>
-        <translation>Arquivos como estavam antes de %1</translation>
-    </message>
-    <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
         <translation>Por SSH, os servidores são parados primeiro. Para desfazer isso, implante de novo.</translation>
-    </message>
-    <message>
-        <source>The current files are kept in a backup, so you can undo this.</source>
-        <translation>Os arquivos atuais ficam em um backup, então você pode desfazer isso.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
@@ -8194,25 +8135,6 @@
         <translation>&amp;Ignorar nós editados</translation>
     </message>
     <message>
-        <source>&amp;Restore nodes</source>
-        <translation>&amp;Restaurar nós</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes</source>
-        <translation>
-            <numerusform>&amp;Restaurar %n nó</numerusform>
-            <numerusform>&amp;Restaurar %n nós</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restoring node %1 of %2</source>
-        <translation>Restaurando o nó %1 de %2</translation>
-    </message>
-    <message>
-        <source>The files of each node before a deployment.</source>
-        <translation>Os arquivos de cada nó antes de uma implantação.</translation>
-    </message>
-    <message>
         <source>Files to restore: %1</source>
         <translation>Arquivos a restaurar: %1</translation>
     </message>
@@ -8224,20 +8146,69 @@
         </translation>
     </message>
     <message>
-        <source>Stopped. Nothing was restored</source>
-        <translation>Interrompido. Nada foi restaurado</translation>
-    </message>
-    <message>
-        <source>All nodes still have their current files.</source>
-        <translation>Todos os nós ainda têm seus arquivos atuais.</translation>
-    </message>
-    <message>
         <source>The nodes were not restored</source>
         <translation>Os nós não foram restaurados</translation>
     </message>
     <message>
-        <source>To undo this, restore the newest backup.</source>
-        <translation>Para desfazer isso, restaure o backup mais recente.</translation>
+        <source>Last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %n nodes...</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restoring %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes are restored in one step, which cannot be stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>Restaurar %n nó?</numerusform>
+            <numerusform>Restaurar %n nós?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the last deployment (%1).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation type="unfinished">&amp;Restaurar</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>To apply the plan again, use the Deploy tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8918,10 +8889,6 @@ antes: %2</translation>
         <source>Up to date</source>
         <translation>Atualizado</translation>
     </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Backups (%1)</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -9129,20 +9096,12 @@ antes: %2</translation>
         <translation>&amp;Exportar...</translation>
     </message>
     <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimir...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>&amp;SVG, para páginas web e editores...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>P&amp;NG, para documentos e e-mail...</translation>
-    </message>
-    <message>
-        <source>P&amp;DF, for paper...</source>
-        <translation>P&amp;DF, para papel...</translation>
     </message>
     <message>
         <source>View of the cluster</source>
@@ -9163,10 +9122,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>&amp;Relatório em HTML...</translation>
-    </message>
-    <message>
-        <source>R&amp;eport as PDF...</source>
-        <translation>Re&amp;latório em PDF...</translation>
     </message>
     <message>
         <source>PNG in &amp;16:9, for a presentation...</source>
@@ -9340,6 +9295,22 @@ antes: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>O que teve de dar lugar é mantido, com ~ no fim do nome.</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
     </message>
 </context>
 <context>
@@ -9537,10 +9508,6 @@ antes: %2</translation>
         <translation>A implantação falhou</translation>
     </message>
     <message>
-        <source>%1 files changed. You can restore the previous files at any time.</source>
-        <translation>%1 arquivos alterados. Você pode restaurar os arquivos anteriores a qualquer momento.</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>&amp;Restaurar...</translation>
     </message>
@@ -9585,6 +9552,25 @@ antes: %2</translation>
             <numerusform>Implantado em %n nó</numerusform>
             <numerusform>Implantado em %n nós</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>Restaurar %n nó?</numerusform>
+            <numerusform>Restaurar %n nós?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10390,18 +10376,6 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
-    <message>
-        <source>Compare with plan</source>
-        <translation>Comparar com plano</translation>
-    </message>
-    <message>
-        <source>%1 in this plan, %2 in the other</source>
-        <translation>%1 neste plano, %2 no outro</translation>
-    </message>
-    <message>
-        <source>Values that differ: %1</source>
-        <translation>Valores que diferem: %1</translation>
-    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10802,14 +10776,6 @@ antes: %2</translation>
         <translation>E&amp;xecutar servidores como</translation>
     </message>
     <message>
-        <source>same as SSH user</source>
-        <translation>igual ao usuário SSH</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo.</source>
-        <translation>O usuário dono dos diretórios de instalação que executa os servidores. O DAS Setup muda para ele com sudo.</translation>
-    </message>
-    <message>
         <source>Pass&amp;word for sudo</source>
         <translation>Sen&amp;ha do sudo</translation>
     </message>
@@ -10949,16 +10915,47 @@ antes: %2</translation>
             <numerusform>Faltam cerca de %n minutos.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the unfinished deployment?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %n nodes from the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
     <message>
         <source>Copy the whole runbook</source>
         <translation>Copiar o runbook inteiro</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimir...</translation>
     </message>
     <message>
         <source>&amp;Save as...</source>
@@ -11168,10 +11165,6 @@ antes: %2</translation>
     <message>
         <source>A&amp;ppearance</source>
         <translation>A&amp;parência</translation>
-    </message>
-    <message>
-        <source>Co&amp;mpare with plan...</source>
-        <translation>Co&amp;mparar com plano...</translation>
     </message>
 </context>
 <context>
@@ -11447,22 +11440,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG, PNG or PDF file.</source>
-        <translation>O desenho é feito a partir do plano; nada é informado aqui. Uma caixa colorida tem uma problema, que o painel abaixo mostra quando a caixa é selecionada. Enter ou um clique duplo vai para a página da caixa. As setas movem de caixa em caixa, Ctrl+roda do mouse muda o zoom, F mostra tudo. A aba Tabela mostra o mesmo em texto. Testar tudo se conecta a tudo o que o plano indica e não altera nada lá; o que encontra aparece nas caixas. Exportar grava SVG, PNG ou PDF.</translation>
-    </message>
-    <message>
-        <source>Printing</source>
-        <translation>Imprimindo</translation>
-    </message>
-    <message>
-        <source>Sent to the printer</source>
-        <translation>Enviado à impressora</translation>
-    </message>
-    <message>
-        <source>The drawing cannot be printed</source>
-        <translation>O desenho não pode ser impresso</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Nada foi alterado.</translation>
     </message>
@@ -11522,20 +11499,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>For the next reader of this plan</source>
-        <translation>Para o próximo leitor deste plano</translation>
-    </message>
-    <message>
-        <source>It is saved in the plan. Do not enter a password in it.</source>
-        <translation>É salva no plano. Não digite uma senha aqui.</translation>
-    </message>
-    <message>
-        <source>Re&amp;mark</source>
-        <translation>O&amp;bservação</translation>
-    </message>
-    <message>
-        <source>change of the remark</source>
-        <translation>alteração da observação</translation>
+        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

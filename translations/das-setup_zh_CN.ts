@@ -170,10 +170,6 @@
         <translation>在应用操作于此处中断之后被编辑过；请对该安装目录运行 das-setup restore 并查看差异</translation>
     </message>
     <message>
-        <source>was edited after apply.sh deployed it; the deployed version is not available</source>
-        <translation>在 apply.sh 写入之后被编辑过，而 apply.sh 不保留所写内容的副本</translation>
-    </message>
-    <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
         <translation>%1 不是 FILE//XPATH,false 的形式；请更正或移除该行</translation>
     </message>
@@ -4401,14 +4397,6 @@
         </translation>
     </message>
     <message>
-        <source>The printer %1 does not respond. Check that it is on, or export a PDF file.</source>
-        <translation>打印机 %1 不接受该页面。请检查打印机是否已开启，或导出 PDF 文件。</translation>
-    </message>
-    <message>
-        <source>Printing on %1 was interrupted.</source>
-        <translation>在 %1 上的打印已中断。</translation>
-    </message>
-    <message>
         <source>HBase master</source>
         <translation>HBase master</translation>
     </message>
@@ -4491,10 +4479,6 @@
     <message>
         <source>JSON file with the passwords, readable only by you</source>
         <translation>含有密码的 JSON 文件；只能由其所有者读取</translation>
-    </message>
-    <message>
-        <source>Prints a JSON array</source>
-        <translation>输出 JSON 数组</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
@@ -4717,10 +4701,6 @@
         <translation>没有页面 %1。可用页面：%2。</translation>
     </message>
     <message>
-        <source>belongs to another version of DAS Setup; install das-setup again</source>
-        <translation>属于另一个版本的 DAS Setup；请重新安装 das-setup</translation>
-    </message>
-    <message>
         <source>the output is incomplete: writing failed</source>
         <translation>输出未能完整写入</translation>
     </message>
@@ -4781,16 +4761,8 @@
         <translation>将 zip 复制过去，然后在该节点上运行此命令。apply.sh 会检查每个文件并保留备份。</translation>
     </message>
     <message>
-        <source>Create the symbolic link</source>
-        <translation>创建符号链接</translation>
-    </message>
-    <message>
         <source>Encrypt the passwords</source>
         <translation>加密密码</translation>
-    </message>
-    <message>
-        <source>It asks for the keystore password.</source>
-        <translation>它会询问密钥库的密码。</translation>
     </message>
     <message>
         <source>Start the receiver</source>
@@ -4845,20 +4817,12 @@
         <translation>依次启动，中间不要等待。</translation>
     </message>
     <message>
-        <source>Each start needs the file password-tmp. See section 4 of the runbook.</source>
-        <translation>每次启动都需要 password-tmp 文件：见运行手册第 4 节。</translation>
-    </message>
-    <message>
         <source>Create the databases</source>
         <translation>创建数据库</translation>
     </message>
     <message>
         <source>Add the host names</source>
         <translation>添加主机名</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS.</source>
-        <translation>添加到每个节点的 /etc/hosts，除非 DNS 能解析这些主机名。</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -5535,10 +5499,6 @@
     <message>
         <source>The SSH user. Default: from your SSH configuration</source>
         <translation>用于登录的账户；如不指定，则使用 SSH 配置中的账户</translation>
-    </message>
-    <message>
-        <source>The user that runs the servers, if it is not the SSH user. Requires sudo</source>
-        <translation>拥有安装目录并运行服务器的账户（如果是另一个账户）；通过 sudo 切换到该账户，并将各节点的名称写入它们的 hosts 文件</translation>
     </message>
     <message>
         <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
@@ -6235,10 +6195,6 @@
     <message>
         <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
         <translation>以 HDFS 超级用户身份执行一次，供运行服务器的帐户使用。所有节点上的帐户必须相同，或者为所有节点设置 HADOOP_USER_NAME。</translation>
-    </message>
-    <message>
-        <source>Only needed if apply.sh has no permission to create it. Run as root.</source>
-        <translation>如果运行用户有权限，apply.sh 会在分析器上创建它；否则请先以 root 身份创建。</translation>
     </message>
     <message>
         <source>SSH could not connect: run ssh with its address to see the reason</source>
@@ -7153,10 +7109,6 @@
         <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请两分钟后再次验证</translation>
     </message>
     <message>
-        <source>Lists the values that differ from another plan</source>
-        <translation>列出与另一计划不同的值</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>与所有其他节点一起重启；数据库必须接受先前的密码</translation>
     </message>
@@ -7371,50 +7323,12 @@
         <translation>未访问</translation>
     </message>
     <message>
-        <source>Today, %1</source>
-        <translation>今天 %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>昨天 %1</translation>
-    </message>
-    <message>
         <source>today, %1</source>
         <translation>今天 %1</translation>
     </message>
     <message>
         <source>yesterday, %1</source>
         <translation>昨天 %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>已恢复为 %1 之前的文件</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>首次部署</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>已用节点部署包部署</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>已部署到本机</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>已部署到本机：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>已通过 SSH 部署到 %n 个节点</numerusform>
-        </translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
@@ -7885,6 +7799,78 @@
         <source>is not a regular file; replace it with the original file</source>
         <translation>不是普通文件；请用原始文件替换它</translation>
     </message>
+    <message>
+        <source>Prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the first database connection, whatever its type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --list: prints a JSON array of objects with these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was deployed to or restored in the meantime; nothing was changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the symbolic links</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
+        <translation type="unfinished">每次启动都需要 password-tmp 文件：见运行手册第 4 节。 {5 ?}</translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not all nodes returned a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2 as a link to its installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To avoid them, give all analyzers the same installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8085,22 +8071,6 @@
         <translation>备份</translation>
     </message>
     <message>
-        <source>Created</source>
-        <translation>创建时间</translation>
-    </message>
-    <message>
-        <source>Deployment</source>
-        <translation>部署</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
         <source>Nodes to restore</source>
         <translation>要恢复的节点</translation>
     </message>
@@ -8117,24 +8087,8 @@
         <translation>无法读取备份</translation>
     </message>
     <message>
-        <source>No backups yet</source>
-        <translation>尚无备份</translation>
-    </message>
-    <message>
-        <source>Select a backup</source>
-        <translation>请选择备份</translation>
-    </message>
-    <message>
-        <source>The nodes already have these files</source>
-        <translation>节点已有这些文件</translation>
-    </message>
-    <message>
         <source>Select the nodes to restore</source>
         <translation>请选择要恢复的节点</translation>
-    </message>
-    <message>
-        <source>Restore the newer backup first</source>
-        <translation>请先恢复较新的备份</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
@@ -8145,20 +8099,8 @@
         <translation>DAS Setup 会在每次部署前创建备份。</translation>
     </message>
     <message>
-        <source>Select a backup, then the nodes to restore</source>
-        <translation>先选择备份，再选择要恢复的节点</translation>
-    </message>
-    <message>
-        <source>Files as they were before %1</source>
-        <translation>%1 之前的文件</translation>
-    </message>
-    <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
         <translation>通过 SSH 时会先停止服务器。如需撤消，请再次部署。</translation>
-    </message>
-    <message>
-        <source>The current files are kept in a backup, so you can undo this.</source>
-        <translation>当前文件保留在备份中，因此可以撤消。</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
@@ -8173,24 +8115,6 @@
         <translation>跳过已编辑的节点(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Restore nodes</source>
-        <translation>恢复节点(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Restore %n nodes</source>
-        <translation>
-            <numerusform>恢复 %n 个节点(&amp;R)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restoring node %1 of %2</source>
-        <translation>正在恢复第 %1 个节点，共 %2 个</translation>
-    </message>
-    <message>
-        <source>The files of each node before a deployment.</source>
-        <translation>每次部署前各节点的文件。</translation>
-    </message>
-    <message>
         <source>Files to restore: %1</source>
         <translation>要恢复的文件：%1</translation>
     </message>
@@ -8201,20 +8125,66 @@
         </translation>
     </message>
     <message>
-        <source>Stopped. Nothing was restored</source>
-        <translation>已停止。未恢复任何内容</translation>
-    </message>
-    <message>
-        <source>All nodes still have their current files.</source>
-        <translation>所有节点仍保留当前文件。</translation>
-    </message>
-    <message>
         <source>The nodes were not restored</source>
         <translation>未恢复节点</translation>
     </message>
     <message>
-        <source>To undo this, restore the newest backup.</source>
-        <translation>如需撤消，请恢复最新的备份。</translation>
+        <source>Last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No deployment to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %n nodes...</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restoring %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes are restored in one step, which cannot be stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>恢复 %n 个节点吗？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the last deployment (%1).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation type="unfinished">恢复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
+    </message>
+    <message>
+        <source>To apply the plan again, use the Deploy tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8882,10 +8852,6 @@ before: %2</source>
         <source>Up to date</source>
         <translation>最新</translation>
     </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>备份 (%1)</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -9092,20 +9058,12 @@ before: %2</source>
         <translation>导出(&amp;E)...</translation>
     </message>
     <message>
-        <source>&amp;Print...</source>
-        <translation>打印(&amp;P)...</translation>
-    </message>
-    <message>
         <source>&amp;SVG, for web pages and editors...</source>
         <translation>SVG，用于网页和编辑器(&amp;S)...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>PNG，用于文档和邮件(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>P&amp;DF, for paper...</source>
-        <translation>PDF，用于打印(&amp;D)...</translation>
     </message>
     <message>
         <source>View of the cluster</source>
@@ -9126,10 +9084,6 @@ before: %2</source>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>HTML 报告(&amp;R)...</translation>
-    </message>
-    <message>
-        <source>R&amp;eport as PDF...</source>
-        <translation>PDF 报告(&amp;E)...</translation>
     </message>
     <message>
         <source>PNG in &amp;16:9, for a presentation...</source>
@@ -9302,6 +9256,22 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>为其让位的文件已保留，名称末尾带有 ~。</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
     </message>
 </context>
 <context>
@@ -9497,10 +9467,6 @@ before: %2</source>
         <translation>部署失败</translation>
     </message>
     <message>
-        <source>%1 files changed. You can restore the previous files at any time.</source>
-        <translation>已更改 %1 个文件。您可以随时恢复以前的文件。</translation>
-    </message>
-    <message>
         <source>&amp;Restore...</source>
         <translation>恢复(&amp;R)...</translation>
     </message>
@@ -9539,6 +9505,24 @@ before: %2</source>
         <translation>
             <numerusform>已部署到 %n 个节点</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n nodes?</source>
+        <translation type="unfinished">
+            <numerusform>恢复 %n 个节点吗？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the files that they had before the interrupted deployment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
+    </message>
+    <message>
+        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10321,18 +10305,6 @@ before: %2</source>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
-    <message>
-        <source>Compare with plan</source>
-        <translation>与计划比较</translation>
-    </message>
-    <message>
-        <source>%1 in this plan, %2 in the other</source>
-        <translation>此计划中为 %1，另一计划中为 %2</translation>
-    </message>
-    <message>
-        <source>Values that differ: %1</source>
-        <translation>不同的值：%1</translation>
-    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10727,14 +10699,6 @@ before: %2</source>
         <translation>服务器运行账户(&amp;V)</translation>
     </message>
     <message>
-        <source>same as SSH user</source>
-        <translation>与 SSH 用户相同</translation>
-    </message>
-    <message>
-        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo.</source>
-        <translation>拥有安装目录并运行服务器的用户。DAS Setup 通过 sudo 切换到该用户。</translation>
-    </message>
-    <message>
         <source>Pass&amp;word for sudo</source>
         <translation>sudo 密码(&amp;W)</translation>
     </message>
@@ -10866,16 +10830,46 @@ before: %2</source>
             <numerusform>大约还剩 %n 分钟。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the unfinished deployment?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Continue only if nobody else is deploying to these nodes now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %n nodes from the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
     <message>
         <source>Copy the whole runbook</source>
         <translation>复制整个运行手册</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>打印(&amp;P)...</translation>
     </message>
     <message>
         <source>&amp;Save as...</source>
@@ -11085,10 +11079,6 @@ before: %2</source>
     <message>
         <source>A&amp;ppearance</source>
         <translation>外观(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Co&amp;mpare with plan...</source>
-        <translation>与计划比较(&amp;M)...</translation>
     </message>
 </context>
 <context>
@@ -11361,22 +11351,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG, PNG or PDF file.</source>
-        <translation>图形根据计划生成；此处不输入任何内容。带颜色的方框有检查结果，选择该方框后会显示在下方面板中。按 Enter 键或双击可转到该方框的页面。方向键在方框之间移动，Ctrl+滚轮缩放，F 显示全部。“表格”选项卡以文本显示相同内容。“全部测试”会连接计划中指定的所有服务，不做任何更改；结果显示在方框上。“导出”可生成 SVG、PNG 或 PDF。</translation>
-    </message>
-    <message>
-        <source>Printing</source>
-        <translation>正在打印</translation>
-    </message>
-    <message>
-        <source>Sent to the printer</source>
-        <translation>已发送到打印机</translation>
-    </message>
-    <message>
-        <source>The drawing cannot be printed</source>
-        <translation>无法打印图形</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>未更改任何内容。</translation>
     </message>
@@ -11435,20 +11409,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>For the next reader of this plan</source>
-        <translation>写给此计划的下一位读者</translation>
-    </message>
-    <message>
-        <source>It is saved in the plan. Do not enter a password in it.</source>
-        <translation>它会保存在计划中。请勿在其中输入密码。</translation>
-    </message>
-    <message>
-        <source>Re&amp;mark</source>
-        <translation>备注(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the remark</source>
-        <translation>更改备注</translation>
+        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -458,7 +458,7 @@ private slots:
         WizardWithAnsible sample;
         const QString question = sample.questionAfterSurvey(
             R"({"nodes": [{"id": "old", "address": "192.0.2.99", "home": "/opt/das"}]})");
-        QVERIFY2(question.startsWith(u"Remove 1 node"_s), qPrintable(question));
+        QCOMPARE(question, u"Remove 1 node from the cluster?"_s);
         QVERIFY(!sample.page()->blocksNavigation());
     }
 
