@@ -1,5 +1,5 @@
-#include "plan/sampleplan.h"
 #include "support/editedhomes.h"
+#include "support/guideplan.h"
 #include "support/resultmacros.h"
 
 #include <QTest>
@@ -19,7 +19,7 @@ const QString kServer = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
 
 Homes pair()
 {
-    return Homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+    return Homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
 }
 
 } // namespace
@@ -31,7 +31,7 @@ class TestChangingHomes : public QObject {
 private slots:
     void presenter_node_stays_in_ha_mode()
     {
-        Homes homes(samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
         const QString file = u"repository/conf/event-processor.xml"_s;
         const qsizetype node = homes.plan.nodes.size() - 1;
         homes.edit(

@@ -1,8 +1,8 @@
 #include "export/ansible.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
-#include "plan/sampleplan.h"
 #include "support/editedhomes.h"
+#include "support/guideplan.h"
 #include "support/resultmacros.h"
 #include "validate/validate.h"
 
@@ -347,7 +347,7 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const int, shape);
         const Shape &made = shapes()[shape];
-        ClusterPlan sample = samplePlan(Pattern::MinimumHa, product);
+        ClusterPlan sample = test::guidePlan(Pattern::MinimumHa, product);
         sample.connection().urlOptions.clear(); // the shapes bring their own
         Homes homes(sample);
         made.make(homes, homes.opened.profile->configuration + u'/');
@@ -378,7 +378,7 @@ private slots:
 
     void new_node_on_db2_gets_a_db2_validation_query()
     {
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
         const Homes homes(plan, u"on DB2"_s);
         const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMaster);
@@ -387,7 +387,7 @@ private slots:
 
     void two_nodes_without_ha_mode_import_with_one_receiver()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const qsizetype node : {0, 1})
             homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -410,7 +410,7 @@ private slots:
         QFETCH(const int, pattern);
         QFETCH(const int, node);
         QFETCH(const bool, isCertain);
-        Homes homes(samplePlan(Pattern(pattern), u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern(pattern), u"wso2das-3.1.0"_s));
         homes.edit(node, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                    u"localMemberHost\">192.0.2.99"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -426,7 +426,7 @@ private slots:
     void loopback_or_copied_address_is_corrected_with_one_error()
     {
         for (const bool isCopied : {false, true}) {
-            Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+            Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
             const QString wrong = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
             homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                        u"localMemberHost\">"_s + wrong);
@@ -439,7 +439,7 @@ private slots:
 
     void node_on_another_database_server_gives_one_error_with_all_places()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMaster, kMetrics, kStores})
             homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -452,7 +452,7 @@ private slots:
 
     void value_missing_in_one_home_is_taken_from_the_other()
     {
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry = {u"/_system/nodes"_s, MountKind::Virtual, {}};
         Homes homes(plan, u"virtual"_s);
         homes.edit(
@@ -467,7 +467,7 @@ private slots:
 
     void storm_mode_mixed_with_ha_mode_is_an_error()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         const QString modes = u"repository/conf/event-processor.xml"_s;
         homes.edit(1, modes, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
         homes.edit(1, modes, u"\"Distributed\" enable=\"false"_s,
@@ -479,7 +479,7 @@ private slots:
 
     void different_shard_count_is_an_error()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
         QCOMPARE(textsOf(*importHomes(homes.opened), Severity::Error),
@@ -488,7 +488,7 @@ private slots:
 
     void port_offset_from_a_system_property_is_an_error_instead_of_0()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -502,7 +502,7 @@ private slots:
 
     void renamed_server_is_recognised()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
         homes.edited[0]->files.insert(u"bin/version.txt"_s,
                                       "WSO2 Identity Server Analytics v5.4.0-SNAPSHOT\n");
         homes.edit(0, u"repository/conf/carbon.xml"_s, u"<Name>[^<]*"_s, u"<Name>Ours"_s);
@@ -515,7 +515,7 @@ private slots:
     void low_port_offset_is_reported_only_for_integrator_packs()
     {
         for (const QString &product : {u"wso2ei-6.1.1"_s, u"wso2is-analytics-5.5.0"_s}) {
-            ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
+            ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, product);
             plan.nodes[0].portOffset = 0;
             QCOMPARE(std::ranges::count(validate(plan, profileById(product)),
                                         u"node.offset.below-stock"_s, &Issue::id),
@@ -525,7 +525,7 @@ private slots:
 
     void standalone_server_has_no_error()
     {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
         // With HA mode it is a member whose clustering was forgotten.
@@ -550,7 +550,7 @@ private slots:
 
     void third_member_of_an_ha_pair_is_left_unchanged()
     {
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
+        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
         NodePlan third = plan.nodes.last();
         third.id = u"third"_s;
         third.ip = u"192.0.2.23"_s;

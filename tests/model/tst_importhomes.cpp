@@ -2,9 +2,9 @@
 #include "import/importhomes.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
-#include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/editedhomes.h"
+#include "support/guideplan.h"
 #include "support/languages.h"
 #include "support/resultmacros.h"
 
@@ -30,7 +30,7 @@ constexpr qsizetype kAnalyzer2 = 3;
 /// The seven nodes of the guide, as /home/receiver1/wso2das-3.0.0 and so on.
 ClusterPlan sevenNodes()
 {
-    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    ClusterPlan plan = test::guidePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().urlOptions.clear();
     return plan;
 }
@@ -113,7 +113,7 @@ private slots:
     void non_default_values_are_imported()
     {
         QFETCH(QString, product);
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
+        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, product);
         plan.connection().host = u"db.example.org"_s;
         plan.connection().port = 3307;
         plan.connection().user = u"das & co"_s;
@@ -551,7 +551,7 @@ private slots:
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString conf = u"wso2/analytics/conf/"_s;
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
+        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edit(node, conf + u"event-processor.xml"_s, u"name=\"Single\" enable=\"false\""_s,
                        u"name=\"Single\" enable=\"true\""_s);
@@ -606,7 +606,7 @@ private slots:
 
     void missing_spark_link_is_only_a_warning()
     {
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
+        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
         const auto imported = importHomes(Homes(plan, u"copies"_s).opened);
         QVERIFY_OK(imported);
@@ -619,7 +619,7 @@ private slots:
 
     void undetectable_roles_are_reported()
     {
-        const Homes homes(samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s));
+        const Homes homes(test::guidePlan(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const auto unknown = std::ranges::count_if(imported->issues, [](const auto &each) {

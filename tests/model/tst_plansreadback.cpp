@@ -1,7 +1,7 @@
 #include "plan/databases.h"
 #include "plan/planjson.h"
-#include "plan/sampleplan.h"
 #include "support/editedhomes.h"
+#include "support/guideplan.h"
 #include "support/randomplans.h"
 #include "support/resultmacros.h"
 
@@ -284,7 +284,7 @@ private slots:
     {
         QFETCH(const QString, product);
         QFETCH(const int, shape);
-        ClusterPlan plan = samplePlan(shapes()[shape].pattern, product);
+        ClusterPlan plan = test::guidePlan(shapes()[shape].pattern, product);
         shapes()[shape].make(plan);
         const Homes homes(plan, QString::fromLatin1(shapes()[shape].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
