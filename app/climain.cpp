@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 namespace {
 
 /// Makes glibc keep freed memory, so that the buffers for one node's files are reused for the next.
-void keepFreedMemory()
+void configureMallocToKeepMemory()
 {
 #ifdef __GLIBC__
     constexpr int kMebibyte = 1024 * 1024;
@@ -30,7 +30,7 @@ void keepFreedMemory()
 
 int main(int argc, char *argv[])
 {
-    keepFreedMemory();
+    configureMallocToKeepMemory();
     const QCoreApplication application(argc, argv);
     std::signal(SIGPIPE, SIG_IGN); // A closed pipe is then reported as an ordinary write error.
     das::useLanguage(das::languageFor(QLocale::system().uiLanguages()));

@@ -76,24 +76,24 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     if (!QDir().mkpath(folder))
         return printError(das::Text::tr("Cannot create the folder %1.").arg(folder), ExitFailure);
     bool isNumber = false;
-    const QStringList sizeParts = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
-    const QSize size(sizeParts.value(0).toInt(&isNumber), sizeParts.value(1).toInt());
+    const QStringList widthAndHeight = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
+    const QSize size(widthAndHeight.value(0).toInt(&isNumber), widthAndHeight.value(1).toInt());
     wizard.resize(isNumber ? size : kScreenshotSize);
     // An empty PATH hides Ansible, so that no page connects to the nodes during the screenshots.
     qputenv("PATH", {});
     // Move the mouse pointer off the window, so that the screenshots show no hover effects.
     QCursor::setPos(kScreenshotSize.width() * 4, 0);
-    QEventLoop openingLoop;
-    QObject::connect(&wizard, &das::SetupWizard::opened, &openingLoop, &QEventLoop::quit);
-    QTimer::singleShot(kLoadTimeoutMs, &openingLoop, &QEventLoop::quit);
+    QEventLoop waitForWindowLoop;
+    QObject::connect(&wizard, &das::SetupWizard::opened, &waitForWindowLoop, &QEventLoop::quit);
+    QTimer::singleShot(kLoadTimeoutMs, &waitForWindowLoop, &QEventLoop::quit);
     wizard.show();
-    openingLoop.exec();
-    int number = 0;
+    waitForWindowLoop.exec();
+    int screenshotNumber = 0;
     for (const QString &id : wizard.stepIds()) {
         wizard.goToStep(id);
         waitUntilPageIsLoaded(wizard);
         const QString path =
-            folder + u"/%1-%2.png"_s.arg(++number, 2, 10, QLatin1Char('0')).arg(id);
+            folder + u"/%1-%2.png"_s.arg(++screenshotNumber, 2, 10, QLatin1Char('0')).arg(id);
         if (!wizard.grab().save(path))
             return printError(das::Text::tr("Cannot write %1.").arg(path), ExitFailure);
     }
@@ -104,7 +104,8 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 
 int main(int argc, char *argv[])
 {
-    // Only das-setup reads the password variables. Child processes must not inherit them.
+    // Remove passwords from the environment, so that child processes cannot inherit them. The
+    // wizard does not use them; only the command line program das-setup does.
     das::clearPasswordVariables();
     const QApplication application(argc, argv);
     QApplication::setOrganizationName(u"das-setup"_s);
@@ -119,16 +120,16 @@ int main(int argc, char *argv[])
     QCommandLineParser parser;
     parser.setApplicationDescription(command.description);
     const QCommandLineOption help = parser.addHelpOption();
-    const QCommandLineOption version = parser.addVersionOption();
+    const QCommandLineOption versionOption = parser.addVersionOption();
     addArguments(parser, command);
     const QString page = u"page"_s;
-    const QString screenshots = u"screenshots"_s;
+    const QString screenshotsOptionName = u"screenshots"_s;
     if (!parser.parse(QApplication::arguments()))
         return printError(parser.errorText(), ExitUsage);
     // Handle --help and --version here, because process() exits without destroying the application.
     if (parser.isSet(help))
         return print(parser.helpText());
-    if (parser.isSet(version))
+    if (parser.isSet(versionOption))
         return print(QApplication::applicationName() + u' ' + QApplication::applicationVersion() +
                      u'\n');
     parser.process(application); // Handles --help-all.
@@ -147,8 +148,8 @@ int main(int argc, char *argv[])
     session.deferValidation(); // Show the window first, and validate the plan afterwards.
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
-    if (parser.isSet(screenshots))
-        return writeScreenshots(wizard, parser.value(screenshots));
+    if (parser.isSet(screenshotsOptionName))
+        return writeScreenshots(wizard, parser.value(screenshotsOptionName));
     if (parser.isSet(page))
         wizard.goToStep(parser.value(page));
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {

@@ -20,7 +20,7 @@ void runAnsible(CommandContext &context)
     const Result<WrittenExport> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
         return context.stop(ExitFailure, written.error());
-    context.printWritten(written->paths, written->notes);
+    context.printWrittenPaths(written->paths, written->notes);
 }
 
 } // namespace

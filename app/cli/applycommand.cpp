@@ -91,7 +91,7 @@ void runApply(CommandContext &context)
     QList<NodeStart> starts;
     for (const NodePlan &node : *nodes)
         starts.append({node, node.home});
-    if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
+    if (!loadPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
         return;
     if (!recover(*nodes, context))
         return;

@@ -14,29 +14,30 @@ namespace {
 
 /// Downloads the missing jars and adds them to `plan`, without changing the plan file. Fails if a
 /// jar can neither be downloaded nor found on this computer.
-Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interruption &interruption,
-                   const CommandContext &context)
+Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
+                             const Interruption &interruption, const CommandContext &context)
 {
-    const QList<JarSurvey> localJars = surveyJars({}).discovered;
+    const QList<JarSurvey> jarsOnThisComputer = surveyJars({}).discovered;
     for (const JarSource &jar : missingJars(plan, packs)) {
         // Skip a jar that an earlier download, such as WSO2's SVNKit bundle, already provides.
         if (!namesOf(missingJars(plan, packs)).contains(jar.name))
             continue;
         Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
-        const JarSource manualSource = manualDownloadFor(jar);
-        const auto localJar =
-            std::ranges::find(localJars, QString(manualSource.name), &JarSurvey::name);
-        if (!path && manualSource.artifact.isEmpty() && localJar != localJars.end())
-            path = localJar->path;
+        const JarSource manualDownload = manualDownloadFor(jar);
+        const auto manuallyDownloadedJar =
+            std::ranges::find(jarsOnThisComputer, QString(manualDownload.name), &JarSurvey::name);
+        if (!path && manualDownload.artifact.isEmpty() &&
+            manuallyDownloadedJar != jarsOnThisComputer.end())
+            path = manuallyDownloadedJar->path;
         if (!path)
-            return fail(
-                Text::tr("%1. Download it from %2, and enter it in the plan")
-                    .arg(Error{path.error().message, manualSource.name}.text(), manualSource.page));
+            return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
+                            .arg(Error{path.error().message, manualDownload.name}.text(),
+                                 manualDownload.page));
         context.message(*path);
         useJar(plan, *path);
     }
-    // Warn about problems with the database connections now. `das-setup check` could not report
-    // those that depend on the JDBC drivers, which have only just been downloaded.
+    // Validate the plan again and print its database warnings. Some of them depend on the JDBC
+    // drivers, so `das-setup check` could not report them before the drivers were downloaded.
     for (const Issue &issue : validate(plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
             context.message(formatIssue(issue));
@@ -50,23 +51,25 @@ void runBundle(CommandContext &context)
     if (!work)
         return;
     const bool wantsFullBundles = context.flag(u"--full"_s);
-    if (const Result<> sourceCheck = wantsFullBundles ? checkIsNoFolder(work->source) : Result<>();
-        !sourceCheck)
-        return context.stop(ExitUsage, sourceCheck.error());
+    if (const Result<> notAFolderResult =
+            wantsFullBundles ? checkIsNoFolder(work->source) : Result<>();
+        !notAFolderResult)
+        return context.stop(ExitUsage, notAFolderResult.error());
     const QList<NodeStart> nodeSources = startsOfBundles(*work);
-    if (!addPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
+    if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
     const std::optional<PackSurveys> packs = surveyPacks(nodeSources, *work, context);
     if (!packs)
         return;
     const Interruption interruption;
     if (context.flag(u"--fetch-jars"_s)) {
-        if (const Result<> fetchResult = fetchJars(work->plan, *packs, interruption, context);
-            !fetchResult)
-            return context.stop(ExitFailure, fetchResult.error());
+        if (const Result<> downloadResult =
+                downloadMissingJars(work->plan, *packs, interruption, context);
+            !downloadResult)
+            return context.stop(ExitFailure, downloadResult.error());
     }
     printPackWarnings(*work, *packs, context);
-    const auto shouldContinue = [&](int /*done*/) { return !interruption.isRequested(); };
+    const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isRequested(); };
     const Result<WrittenExport> exportResult =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
@@ -74,7 +77,7 @@ void runBundle(CommandContext &context)
         return context.stop(ExitFailure, exportResult.error());
     if (!exportResult)
         return context.stop(exportResult.error());
-    context.printWritten(exportResult->paths, exportResult->notes);
+    context.printWrittenPaths(exportResult->paths, exportResult->notes);
 }
 
 } // namespace

@@ -13,29 +13,30 @@ void runCheck(CommandContext &context)
     const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
     if (!work)
         return;
-    const QString &source = work->source;
-    JarSearchPaths places{{}, source, {}};
+    const QString &packPath = work->source;
+    JarSearchPaths jarSearchPaths{{}, packPath, {}};
     for (const NodePlan &node : work->plan.nodes)
-        places.homes.append(node.filesPath());
+        jarSearchPaths.homes.append(node.filesPath());
     for (const QString &jar : jarsOf(work->plan))
-        places.inPlan.insert(jar, jar);
-    const PackSurveys packs{surveyPackAt(source, work->plan.product),
-                            surveyHomes(places.homes, work->plan.product), surveyJars(places)};
+        jarSearchPaths.inPlan.insert(jar, jar);
+    const PackSurveys packs{surveyPackAt(packPath, work->plan.product),
+                            surveyHomes(jarSearchPaths.homes, work->plan.product),
+                            surveyJars(jarSearchPaths)};
     const QList<Issue> issues = validate(work->plan, work->profile, packs);
     for (const Issue &issue : issues)
-        context.printItem(formatIssue(issue), issueToJson(issue));
-    context.endItems();
+        context.printListItem(formatIssue(issue), issueToJson(issue));
+    context.finishItemList();
 
-    if (!packs.source && !source.isEmpty())
+    if (!packs.source && !packPath.isEmpty())
         context.message(
             Text::tr("%1 is not on this computer, so its files and jars are not checked")
-                .arg(source));
-    const auto count = [&issues](Severity severity) {
+                .arg(packPath));
+    const auto formatIssueCount = [&issues](Severity severity) {
         return QString::number(std::ranges::count(issues, severity, &Issue::severity));
     };
-    context.message(
-        Text::tr("errors: %1, warnings: %2, hints: %3")
-            .arg(count(Severity::Error), count(Severity::Warning), count(Severity::Hint)));
+    context.message(Text::tr("errors: %1, warnings: %2, hints: %3")
+                        .arg(formatIssueCount(Severity::Error), formatIssueCount(Severity::Warning),
+                             formatIssueCount(Severity::Hint)));
     if (std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end())
         context.exitCode = ExitNegative;
 }

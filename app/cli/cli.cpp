@@ -20,9 +20,9 @@ void setHelp(CLI::App &parser, const QString &help)
                                CLI::AppFormatMode /*mode*/) { return help.toStdString(); });
 }
 
-void addSubcommand(CLI::App &program, const Command &command)
+void addSubcommand(CLI::App &rootParser, const Command &command)
 {
-    CLI::App *parser = program.add_subcommand(command.name.toStdString());
+    CLI::App *parser = rootParser.add_subcommand(command.name.toStdString());
     setHelp(*parser, verbHelp(command));
     for (const CommandOption &option : command.options) {
         const std::string name = option.name.toStdString();
@@ -31,7 +31,7 @@ void addSubcommand(CLI::App &program, const Command &command)
             continue;
         }
         const bool takesMultipleValues =
-            option.kind == OptionKind::List || option.kind == OptionKind::Several;
+            option.kind == OptionKind::List || option.kind == OptionKind::Repeatable;
         parser->add_option(name)
             ->required(option.kind == OptionKind::List || option.kind == OptionKind::Required)
             ->expected(1, takesMultipleValues ? -1 : 1)
@@ -51,19 +51,20 @@ void readArguments(const Command &command, const CLI::App &parser, CommandContex
 }
 
 /// Returns a description of a parse error. Common errors get a translated text instead of CLI11's.
-QString describeParseError(const CLI::App &program, const CLI::Error &error)
+QString describeParseError(const CLI::App &rootParser, const CLI::Error &error)
 {
     QStringList unknownArguments;
-    for (const std::string &word : program.remaining(true))
+    for (const std::string &word : rootParser.remaining(true))
         unknownArguments.append(QString::fromStdString(word));
     if (!unknownArguments.isEmpty())
         return Text::tr("unknown argument: %1").arg(unknownArguments.join(u' '));
-    if (program.get_subcommands().empty())
+    if (rootParser.get_subcommands().empty())
         return Text::tr("a verb is missing");
-    const auto isMissing = [](const CLI::Option *option) {
+    const auto isMissingRequiredOption = [](const CLI::Option *option) {
         return option->get_required() && option->count() == 0;
     };
-    const auto missingOptions = program.get_subcommands().front()->get_options(isMissing);
+    const auto missingOptions =
+        rootParser.get_subcommands().front()->get_options(isMissingRequiredOption);
     if (!missingOptions.empty())
         return Text::tr("%1 is missing")
             .arg(QString::fromStdString(missingOptions.front()->get_name()));
@@ -73,13 +74,14 @@ QString describeParseError(const CLI::App &program, const CLI::Error &error)
     return reason;
 }
 
-QString usageErrorMessage(const CLI::App *program, const CLI::Error &error)
+QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 {
-    QString help = u"das-setup --help"_s;
-    if (const auto verbs = program->get_subcommands(); !verbs.empty())
-        help = u"das-setup %1 --help"_s.arg(QString::fromStdString(verbs.front()->get_name()));
-    const QString helpHint = Text::tr("See `%1`.").arg(help);
-    return describeParseError(*program, error) + u'\n' + helpHint + u'\n';
+    QString helpCommand = u"das-setup --help"_s;
+    if (const auto verbs = rootParser->get_subcommands(); !verbs.empty())
+        helpCommand =
+            u"das-setup %1 --help"_s.arg(QString::fromStdString(verbs.front()->get_name()));
+    const QString helpHint = Text::tr("See `%1`.").arg(helpCommand);
+    return describeParseError(*rootParser, error) + u'\n' + helpHint + u'\n';
 }
 
 } // namespace
@@ -109,46 +111,46 @@ CommandOption secretsOption()
             Completion::file(u"json"_s)};
 }
 
-CommandOption jsonOption(const QString &keys)
+CommandOption jsonOption(const QString &jsonKeys)
 {
     return {u"--json"_s, OptionKind::Flag,
-            Text::tr("Prints a JSON array of objects with these keys: %1").arg(keys)};
+            Text::tr("Prints a JSON array of objects with these keys: %1").arg(jsonKeys)};
 }
 
 namespace {
 
 /// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
-void run(const QStringList &arguments, CommandContext &context)
+void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 {
-    CLI::App program("", "das-setup");
-    program.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
-    program.require_subcommand(1);
-    program.failure_message([](const CLI::App *app, const CLI::Error &error) {
+    CLI::App rootParser("", "das-setup");
+    rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
+    rootParser.require_subcommand(1);
+    rootParser.failure_message([](const CLI::App *app, const CLI::Error &error) {
         return usageErrorMessage(app, error).toStdString();
     });
     const QList<Command> allCommands = commands();
-    setHelp(program, programHelp(allCommands));
+    setHelp(rootParser, programHelp(allCommands));
     for (const Command &command : allCommands)
-        addSubcommand(program, command);
+        addSubcommand(rootParser, command);
 
-    std::vector<std::string> words;
+    std::vector<std::string> parserArguments;
     for (const QString &argument : arguments.mid(1))
-        words.insert(words.begin(), argument.toStdString());
+        parserArguments.insert(parserArguments.begin(), argument.toStdString());
     try {
-        program.parse(words);
+        rootParser.parse(parserArguments);
     } catch (const CLI::ParseError &parseError) {
         std::ostringstream errorOutput;
-        const int code = program.exit(parseError, context.streams.out, errorOutput);
+        const int parserExitCode = rootParser.exit(parseError, context.streams.out, errorOutput);
         context.streams.err
             << sanitizedLines(QString::fromStdString(errorOutput.str())).toStdString();
-        context.exitCode = code == 0 ? ExitDone : ExitUsage;
+        context.exitCode = parserExitCode == 0 ? ExitDone : ExitUsage;
         return;
     }
     for (const Command &command : allCommands) {
-        const CLI::App &verb = *program.get_subcommand(command.name.toStdString());
-        if (!verb.parsed())
+        const CLI::App &verbParser = *rootParser.get_subcommand(command.name.toStdString());
+        if (!verbParser.parsed())
             continue;
-        readArguments(command, verb, context);
+        readArguments(command, verbParser, context);
         command.run(context);
     }
 }
@@ -158,7 +160,7 @@ void run(const QStringList &arguments, CommandContext &context)
 int runCli(const QStringList &arguments, CliStreams streams)
 {
     CommandContext context{streams};
-    run(arguments, context);
+    parseAndRunCommand(arguments, context);
     if (!streams.out.flush())
         context.stop(ExitFailure, {Text::tr("the output is incomplete: writing failed")});
     return context.exitCode;

@@ -22,7 +22,7 @@ struct CliStreams {
     Keyring *keyring = nullptr; ///< The keyring to search for passwords, or nullptr for none.
 };
 
-/// The exit codes of das-setup. exitCodes() describes them for the help and the man page.
+/// The exit codes of das-setup. exitCodeRows() describes them for the help and the man page.
 enum ExitCode : int {
     ExitDone = 0,     ///< The command succeeded and found no errors or differences.
     ExitNegative = 1, ///< The command found errors or differences, or a test failed.

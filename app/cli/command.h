@@ -8,11 +8,11 @@ namespace das {
 struct CommandContext;
 
 enum class OptionKind : quint8 {
-    Required, ///< A mandatory value, either positional ("PLAN") or named ("--out").
-    Text,     ///< An optional value, either positional or named.
-    Flag,     ///< A switch that takes no value.
-    List,     ///< One or more positional values at the end of the command line.
-    Several,  ///< A named option that takes any number of values and may be repeated.
+    Required,   ///< A mandatory value, either positional ("PLAN") or named ("--out").
+    Text,       ///< An optional value, either positional or named.
+    Flag,       ///< A switch that takes no value.
+    List,       ///< One or more positional values at the end of the command line.
+    Repeatable, ///< A named option that takes any number of values and may be repeated.
 };
 
 /// Describes what a shell offers as the value of an option when the user presses Tab.
@@ -27,19 +27,25 @@ struct Completion {
         NodeFile,   ///< A node ID and a file, in the form NODE=FILE.
         User,       ///< The name of a user on this computer.
     };
-    using Choices = QStringList (*)();
+    using ChoiceProvider = QStringList (*)();
 
     Kind kind = Kind::Nothing;
     QString suffix = {}; ///< The file extension without the dot, such as "dasplan".
     /// Returns the words that the shell offers for Kind::Choice and Kind::ChoiceList. This is a
     /// function because some lists are slow to compute, and only the generator of the completion
     /// scripts needs them.
-    Choices choices = nullptr;
+    ChoiceProvider choices = nullptr;
 
     static Completion file(const QString &extension) { return {Kind::File, extension}; }
     static Completion folder() { return {Kind::Folder}; }
-    static Completion oneOf(Choices words) { return {Kind::Choice, {}, words}; }
-    static Completion listOf(Choices words) { return {Kind::ChoiceList, {}, words}; }
+    static Completion oneOf(ChoiceProvider choiceProvider)
+    {
+        return {Kind::Choice, {}, choiceProvider};
+    }
+    static Completion listOf(ChoiceProvider choiceProvider)
+    {
+        return {Kind::ChoiceList, {}, choiceProvider};
+    }
     static Completion node() { return {Kind::Node}; }
     static Completion nodeAndFile() { return {Kind::NodeFile}; }
     static Completion user() { return {Kind::User}; }

@@ -39,21 +39,21 @@ void CommandContext::printJson(const QByteArray &json) const
     streams.out << sanitizedJson(json).toStdString();
 }
 
-void CommandContext::printItem(const QString &line, const QJsonObject &object)
+void CommandContext::printListItem(const QString &line, const QJsonObject &object)
 {
     if (wantsJson())
-        items.append(object);
+        jsonItems.append(object);
     else
         print(line);
 }
 
-void CommandContext::endItems() const
+void CommandContext::finishItemList() const
 {
     if (wantsJson())
-        printJson(QJsonDocument(items).toJson(QJsonDocument::Indented));
+        printJson(QJsonDocument(jsonItems).toJson(QJsonDocument::Indented));
 }
 
-void CommandContext::printWritten(const QStringList &paths, const QStringList &notes) const
+void CommandContext::printWrittenPaths(const QStringList &paths, const QStringList &notes) const
 {
     for (const QString &note : notes)
         message(note);
@@ -69,12 +69,12 @@ void CommandContext::printWritten(const QStringList &paths, const QStringList &n
 
 bool CommandContext::write(const QString &path, const QByteArray &bytes)
 {
-    const Result<bool> hasBackupCopy = writeFileWithBackupCopy(path, bytes);
-    if (!hasBackupCopy)
-        stop(ExitFailure, hasBackupCopy.error());
-    else if (*hasBackupCopy)
-        printWritten({path + kBackupCopySuffix});
-    return hasBackupCopy.has_value();
+    const Result<bool> wasBackupCopyMade = writeFileWithBackupCopy(path, bytes);
+    if (!wasBackupCopyMade)
+        stop(ExitFailure, wasBackupCopyMade.error());
+    else if (*wasBackupCopyMade)
+        printWrittenPaths({path + kBackupCopySuffix});
+    return wasBackupCopyMade.has_value();
 }
 
 bool CommandContext::isAtTerminal() const
@@ -127,8 +127,9 @@ std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext
 {
     std::optional<ClusterWork> work = loadPlan(file, context);
     if (work && work->profile == nullptr) {
-        const QString text = Text::tr("product: \"%1\" is not supported; see `das-setup products`");
-        context.stop(ExitUsage, {text.arg(work->plan.product), file});
+        const QString errorFormat =
+            Text::tr("product: \"%1\" is not supported; see `das-setup products`");
+        context.stop(ExitUsage, {errorFormat.arg(work->plan.product), file});
         return std::nullopt;
     }
     return work;
@@ -160,42 +161,43 @@ std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QStri
         return nullptr;
     }
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
-    const Result<std::optional<Error>> refusal =
-        pack.and_then([&](const auto &opened) { return refusalOf(*opened, *work.profile); });
-    if (!refusal)
-        context.stop(ExitFailure, refusal.error());
-    else if (*refusal)
-        context.stop(ExitUsage, **refusal);
+    const Result<std::optional<Error>> packRefusalReason = pack.and_then(
+        [&](const auto &openedPack) { return refusalOf(*openedPack, *work.profile); });
+    if (!packRefusalReason)
+        context.stop(ExitFailure, packRefusalReason.error());
+    else if (*packRefusalReason)
+        context.stop(ExitUsage, **packRefusalReason);
     else
         return std::move(*pack);
     return nullptr;
 }
 
-std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const ClusterWork &work,
+std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &nodeSources, const ClusterWork &work,
                                        CommandContext &context)
 {
     PackSurveys packs;
-    PackReads reads;
-    PackSurvey survey;
-    for (const auto &[node, path] : starts) {
+    PackReads packReadCache;
+    PackSurvey packSurvey;
+    for (const auto &[node, path] : nodeSources) {
         const bool isProductPack = path == work.source && path != node.filesPath();
         if (isProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
             return std::nullopt;
-        if (reads.setPack(*pack))
-            survey.isRunning = serverProcessId(*pack, *work.profile) != 0;
+        if (packReadCache.setPack(*pack))
+            packSurvey.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
-            survey = surveyPack(reads, *work.profile);
+            packSurvey = surveyPack(packReadCache, *work.profile);
         if (isProductPack)
-            packs.source = survey;
+            packs.source = packSurvey;
         else
-            packs.homes.insert(path, survey);
+            packs.homes.insert(path, packSurvey);
     }
-    // If the plan keeps the existing cluster membership settings, they come from each node's
-    // installation folder. Inspect that folder even if the node is built from the product pack.
-    for (const auto &[node, path] : starts) {
+    // With Membership::Keep, the Hazelcast membership settings are read from each node's
+    // installation folder. Therefore inspect that folder too, even for a node whose other files
+    // come from the product pack.
+    for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::Keep && path == work.source)
             packs.homes.insert(surveyHomes({node.home}, work.plan.product));
     }

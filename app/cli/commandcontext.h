@@ -25,7 +25,7 @@ struct CommandContext {
     int exitCode = ExitDone;
     /// The values from the command line, keyed by option name, such as "PLAN" or "--out".
     QHash<QString, QStringList> arguments = {};
-    QJsonArray items = {}; ///< The objects that endItems() prints for --json.
+    QJsonArray jsonItems = {}; ///< The objects that finishItemList() prints for --json.
 
     QString text(const QString &name) const { return list(name).value(0); }
     bool flag(const QString &name) const { return text(name) == "true"_L1; }
@@ -40,21 +40,23 @@ struct CommandContext {
     /// Prints several lines to standard output, with control characters neutralized as in print().
     void printText(const QString &lines) const;
     void printJson(const QByteArray &json) const;
-    /// Prints `line` as one item of a list. With --json, collects `object` for endItems() instead.
-    void printItem(const QString &line, const QJsonObject &object);
+    /// Prints `line` as one item of a list. With --json, collects `object` for finishItemList()
+    /// instead.
+    void printListItem(const QString &line, const QJsonObject &object);
     /// Prints the collected items as a JSON array if --json was given.
-    void endItems() const;
+    void finishItemList() const;
     /// Prints the paths of the written files to standard output. Prints `notes`, and the paths of
     /// the backup copies of replaced files ("NAME~"), to standard error.
-    void printWritten(const QStringList &paths, const QStringList &notes = {}) const;
-    /// Writes an output file, and keeps different previous content as "NAME~". If that fails,
-    /// prints the error, sets ExitFailure and returns false.
+    void printWrittenPaths(const QStringList &paths, const QStringList &notes = {}) const;
+    /// Writes `bytes` to the file `path`. An existing file with different content is kept as a
+    /// backup copy named "PATH~". On failure, prints the error, sets ExitFailure and returns false.
     bool write(const QString &path, const QByteArray &bytes);
     /// Returns whether the input stream is a terminal, so that the user can be prompted.
     bool isAtTerminal() const;
     /// Asks a yes/no question on the terminal. Returns false unless the user answers "y" or "Y".
     bool askYesNo(const QString &question) const;
-    /// Prints `error` to standard error and sets the exit code. The caller must still return.
+    /// Prints `error` to standard error and sets the exit code. This function does not end the
+    /// command, so the caller must return afterwards.
     void stop(ExitCode code, const Error &error);
     /// Prints `error`, and sets ExitFailure if the error names a file or ExitUsage if it does not.
     void stop(const Error &error);
@@ -81,7 +83,7 @@ std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QStri
 /// Inspects the product pack and the installation folders that the nodes' files come from, so
 /// that the plan can be validated against them. Returns nothing if one of them cannot be opened
 /// (see openProductPack()).
-std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const ClusterWork &work,
+std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &nodeSources, const ClusterWork &work,
                                        CommandContext &context);
 
 /// Prints the warnings about the product pack and the installation folders to standard error.

@@ -32,8 +32,9 @@ Command snapshotCommand();
 // The following functions return the options that several verbs share.
 CommandOption planOption();
 CommandOption secretsOption();
-/// Returns the --json option. `keys` lists the keys of the printed objects, such as "id, title".
-CommandOption jsonOption(const QString &keys);
+/// Returns the --json option. `jsonKeys` lists the keys of the printed objects, such as "id,
+/// title".
+CommandOption jsonOption(const QString &jsonKeys);
 CommandOption newKeysOption();
 CommandOption settingsOption();
 

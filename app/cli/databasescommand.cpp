@@ -14,18 +14,18 @@ namespace {
 
 /// Returns the names of the passwords that are needed to create the databases. Database servers on
 /// which an administrator must create the databases by hand are left out.
-QStringList passwordNamesForCreation(const ClusterPlan &plan)
+QStringList passwordNamesToCreateDatabases(const ClusterPlan &plan)
 {
-    QStringList names = databasePasswordNames(plan);
-    for (const ClusterPlan &server : serversNeedingAdministrator(plan))
-        names.removeOne(passwordName(plan, server.connection()));
-    return names;
+    QStringList passwordNames = databasePasswordNames(plan);
+    for (const ClusterPlan &serverPlan : serversNeedingAdministrator(plan))
+        passwordNames.removeOne(passwordName(plan, serverPlan.connection()));
+    return passwordNames;
 }
 
 /// Prints whether each database was created or already existed, and which databases received
 /// tables. Databases that an administrator must create are left out.
-void printDatabases(const ClusterPlan &plan, const PreparedDatabases &prepared,
-                    const CommandContext &context)
+void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &preparedDatabases,
+                          const CommandContext &context)
 {
     for (const DatabaseServer &server : databaseServers(plan)) {
         const DatabaseConnection &connection = server.plan.connection();
@@ -33,46 +33,46 @@ void printDatabases(const ClusterPlan &plan, const PreparedDatabases &prepared,
             !unsupportedScheme(server.plan, connection).isEmpty())
             continue;
         for (const PlannedDatabase &database : plannedDatabases(server.plan))
-            context.print(
-                (prepared.created.contains(database.name) ? u"created  "_s : u"there    "_s) +
-                database.name);
+            context.print((preparedDatabases.created.contains(database.name) ? u"created  "_s
+                                                                             : u"there    "_s) +
+                          database.name);
     }
-    for (const QString &name : prepared.initialized)
+    for (const QString &name : preparedDatabases.initialized)
         context.print(u"tables   "_s + name);
 }
 
 /// Prints the SQL and the instructions for each server whose databases an administrator must
 /// create.
-void printForAdministrators(const ClusterWork &work, const CommandContext &context)
+void printSqlForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
-    for (const ClusterPlan &server : serversNeedingAdministrator(work.plan)) {
-        const DatabaseConnection &connection = server.connection();
+    for (const ClusterPlan &serverPlan : serversNeedingAdministrator(work.plan)) {
+        const DatabaseConnection &connection = serverPlan.connection();
         const QString file = databasesFile(work.plan, connection);
         context.message(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
-                     createDatabasesCommand(server, file).trimmed()));
+                     createDatabasesCommand(serverPlan, file).trimmed()));
         context.message(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
                             .arg(kDatabasesScript));
-        context.printText(createDatabasesSql(*work.profile, server));
+        context.printText(createDatabasesSql(*work.profile, serverPlan));
     }
 }
 
 void createDatabases(ClusterWork &work, CommandContext &context)
 {
-    if (!addSecrets(work, passwordNamesForCreation(work.plan), context))
+    if (!loadSecrets(work, passwordNamesToCreateDatabases(work.plan), context))
         return;
-    const Result<PreparedDatabases> prepared =
+    const Result<PreparedDatabases> preparedDatabases =
         context.flag(u"--tables"_s)
             ? prepareDatabases(work)
             : createMissingDatabases({work.plan, work.profile, work.secrets})
-                  .map([](const QStringList &created) {
-                      return PreparedDatabases{created, {}};
+                  .map([](const QStringList &createdNames) {
+                      return PreparedDatabases{createdNames, {}};
                   });
-    if (!prepared)
-        return context.stop(ExitFailure, prepared.error());
-    printDatabases(work.plan, *prepared, context);
-    printForAdministrators(work, context);
+    if (!preparedDatabases)
+        return context.stop(ExitFailure, preparedDatabases.error());
+    printDatabaseResults(work.plan, *preparedDatabases, context);
+    printSqlForAdministrators(work, context);
 }
 
 void runDatabases(CommandContext &context)

@@ -27,43 +27,45 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
-                                const DiffSides &sides) {
-        const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, sides);
+                                const DiffSides &sideLabels) {
+        const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, sideLabels);
         if (diff.unified.isEmpty())
             return;
         QJsonObject object = toJson(nodeId, file, diff);
-        object.insert(u"from"_s, sides.before);
-        object.insert(u"to"_s, sides.after);
-        context.items.append(object);
+        object.insert(u"from"_s, sideLabels.before);
+        object.insert(u"to"_s, sideLabels.after);
+        context.jsonItems.append(object);
         if (!context.wantsJson())
             context.printText(diff.unified);
     };
     for (const NodePlan &node : nodes) {
-        const Result<QList<WrittenFile>> files = writtenFiles(node.home);
-        if (!files)
-            return context.stop(ExitFailure, files.error());
-        if (files->isEmpty())
+        const Result<QList<WrittenFile>> deployedFiles = writtenFiles(node.home);
+        if (!deployedFiles)
+            return context.stop(ExitFailure, deployedFiles.error());
+        if (deployedFiles->isEmpty())
             context.message(Text::tr("%1: not deployed to %2")
                                 .arg(node.id, node.home.isEmpty() ? u"-"_s : node.home));
-        for (const WrittenFile &file : *files) {
-            const QByteArray &written = file.written;
-            const auto isBinary = file.stock.contains('\0') || written.contains('\0');
-            printDiffs(node.id, {file.path, file.stock, written, {}, file.isNew, isBinary, {}},
+        for (const WrittenFile &file : *deployedFiles) {
+            const QByteArray &deployedContent = file.written;
+            const auto isBinary = file.stock.contains('\0') || deployedContent.contains('\0');
+            printDiffs(node.id,
+                       {file.path, file.stock, deployedContent, {}, file.isNew, isBinary, {}},
                        {u"stock"_s, u"written"_s});
-            printDiffs(node.id, {file.path, written, file.current, {}, false, isBinary, {}},
+            printDiffs(node.id, {file.path, deployedContent, file.current, {}, false, isBinary, {}},
                        {u"written"_s, u"now"_s});
-            if (written != file.current)
+            if (deployedContent != file.current)
                 context.exitCode = ExitNegative;
         }
     }
-    context.endItems();
+    context.finishItemList();
 }
 
-QList<NodePlan> selectedNodes(const ClusterWork &work, const QString &selectedId)
+QList<NodePlan> selectedNodes(const ClusterWork &work, const QString &selectedNodeId)
 {
     QList<NodePlan> nodes = work.plan.nodes;
-    if (!selectedId.isEmpty())
-        nodes.removeIf([&selectedId](const NodePlan &node) { return node.id != selectedId; });
+    if (!selectedNodeId.isEmpty())
+        nodes.removeIf(
+            [&selectedNodeId](const NodePlan &node) { return node.id != selectedNodeId; });
     return nodes;
 }
 
@@ -72,29 +74,30 @@ void runDiff(CommandContext &context)
     std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
-    const QString selectedId = context.text(u"--node"_s);
-    if (!selectedId.isEmpty() && work->plan.node(selectedId) == nullptr) {
+    const QString selectedNodeId = context.text(u"--node"_s);
+    if (!selectedNodeId.isEmpty() && work->plan.node(selectedNodeId) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
-        return context.stop(ExitUsage, {text.arg(selectedId), work->planFile});
+        return context.stop(ExitUsage, {text.arg(selectedNodeId), work->planFile});
     }
     if (context.flag(u"--sides"_s))
-        return printDeployedDiffs(selectedNodes(*work, selectedId), context);
-    ClusterWork previewWork = *work;
-    previewWork.isPreview = true;
-    QList<NodeStart> starts = startsAsTheyAre(previewWork);
-    if (!selectedId.isEmpty())
-        starts.removeIf(
-            [&selectedId](const NodeStart &start) { return start.node.id != selectedId; });
-    const std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
+        return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
+    ClusterWork previewInput = *work;
+    previewInput.isPreview = true;
+    QList<NodeStart> nodeSources = startsAsTheyAre(previewInput);
+    if (!selectedNodeId.isEmpty())
+        nodeSources.removeIf([&selectedNodeId](const NodeStart &nodeSource) {
+            return nodeSource.node.id != selectedNodeId;
+        });
+    const std::optional<PackSurveys> packs = surveyPacks(nodeSources, *work, context);
     if (!packs)
         return;
-    if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
+    if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
-    previewWork.secrets = work->secrets;
+    previewInput.secrets = work->secrets;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         for (qsizetype i = 0; i < diffs.size(); ++i) {
             if (context.wantsJson())
-                context.items.append(toJson(node.nodeId, node.files[i], diffs[i]));
+                context.jsonItems.append(toJson(node.nodeId, node.files[i], diffs[i]));
             else
                 context.printText(diffs[i].unified);
             context.exitCode = ExitNegative;
@@ -102,7 +105,7 @@ void runDiff(CommandContext &context)
         for (const QString &note : node.notes)
             context.message(node.nodeId + u": "_s + note);
     };
-    const auto newTask = [&printDiffs]() -> NodeTask {
+    const auto createDiffTask = [&printDiffs]() -> NodeTask {
         return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffs>()](
                    int /*index*/, const NodeChanges &node,
                    const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
@@ -112,10 +115,11 @@ void runDiff(CommandContext &context)
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
-    if (const Result<> diffResult = forEachNode(previewWork, starts, newTask); !diffResult)
+    if (const Result<> diffResult = forEachNode(previewInput, nodeSources, createDiffTask);
+        !diffResult)
         return context.stop(diffResult.error());
     printPackWarnings(*work, *packs, context);
-    context.endItems();
+    context.finishItemList();
 }
 
 } // namespace

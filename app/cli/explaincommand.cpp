@@ -11,20 +11,23 @@ namespace {
 
 void runExplain(CommandContext &context)
 {
-    const QString id = context.text(u"RULE"_s);
-    if (!id.isEmpty() && !ruleIds().contains(id))
-        return context.stop(
-            ExitUsage, {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.").arg(id)});
-    for (const QString &rule : id.isEmpty() ? ruleIds() : QStringList{id}) {
-        const ProductFact *fact = factForRule(rule);
-        if (id.isEmpty() || context.wantsJson())
-            context.printItem(
-                rule + u'\t' + fact->name,
-                {{u"rule"_s, rule}, {u"fact"_s, fact->name}, {u"text"_s, fact->text}});
+    const QString requestedRuleId = context.text(u"RULE"_s);
+    if (!requestedRuleId.isEmpty() && !ruleIds().contains(requestedRuleId))
+        return context.stop(ExitUsage,
+                            {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.")
+                                 .arg(requestedRuleId)});
+    for (const QString &ruleId :
+         requestedRuleId.isEmpty() ? ruleIds() : QStringList{requestedRuleId}) {
+        const ProductFact *productFact = factForRule(ruleId);
+        if (requestedRuleId.isEmpty() || context.wantsJson())
+            context.printListItem(ruleId + u'\t' + productFact->name,
+                                  {{u"rule"_s, ruleId},
+                                   {u"fact"_s, productFact->name},
+                                   {u"text"_s, productFact->text}});
         else
-            context.printText(fact->title + u"\n\n"_s + fact->text + u'\n');
+            context.printText(productFact->title + u"\n\n"_s + productFact->text + u'\n');
     }
-    context.endItems();
+    context.finishItemList();
 }
 
 } // namespace

@@ -11,16 +11,18 @@ namespace {
 
 constexpr qsizetype kHelpWidth = 80;
 
-/// Wraps `text` at kHelpWidth. The text starts at `column`, and later lines are indented to match.
-QString wrapText(const QString &text, qsizetype column)
+/// Wraps `text` at kHelpWidth. The text starts at `indentWidth`, and later lines are indented to
+/// match.
+QString wrapText(const QString &text, qsizetype indentWidth)
 {
     QString lines;
-    qsizetype width = column;
+    qsizetype lineLength = indentWidth;
     for (const QString &word : text.split(u' ')) {
-        const bool fits = width + 1 + word.size() <= kHelpWidth;
+        const bool wordFitsOnLine = lineLength + 1 + word.size() <= kHelpWidth;
         if (!lines.isEmpty())
-            lines += fits ? u" "_s : u'\n' + QString(column, u' ');
-        width = lines.isEmpty() || !fits ? column + word.size() : width + 1 + word.size();
+            lines += wordFitsOnLine ? u" "_s : u'\n' + QString(indentWidth, u' ');
+        lineLength = lines.isEmpty() || !wordFitsOnLine ? indentWidth + word.size()
+                                                        : lineLength + 1 + word.size();
         lines += word;
     }
     return lines;
@@ -70,7 +72,7 @@ QString exampleSection(const QStringList &examples)
 
 } // namespace
 
-QList<HelpRow> firstSteps()
+QList<HelpRow> gettingStartedRows()
 {
     return {{u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
             {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
@@ -81,7 +83,7 @@ QList<HelpRow> firstSteps()
             {u"das-setup verify orders.dasplan"_s, Text::tr("verifies the running cluster")}};
 }
 
-QList<HelpRow> environmentVariables()
+QList<HelpRow> environmentVariableRows()
 {
     return {{QString::fromLatin1(kDatabasePasswordVariable),
              Text::tr("The password of the first database connection, whatever its type")},
@@ -89,7 +91,7 @@ QList<HelpRow> environmentVariables()
              Text::tr("The password of the %1 user").arg(u"Subversion"_s)}};
 }
 
-QList<HelpRow> exitCodes()
+QList<HelpRow> exitCodeRows()
 {
     return {{u"0"_s, Text::tr("successful")},
             {u"1"_s, Text::tr("errors or differences were found, or a test failed")},
@@ -116,7 +118,7 @@ QString usageArguments(const Command &command)
         case OptionKind::List:
             synopsis += u' ' + optionSyntax(option) + u"..."_s;
             break;
-        case OptionKind::Several:
+        case OptionKind::Repeatable:
             synopsis += u" ["_s + optionSyntax(option) + u" ...]"_s;
             break;
         case OptionKind::Text:
@@ -142,14 +144,14 @@ QString programHelp(const QList<Command> &commands)
            formatParagraph(Text::tr(
                "Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.")) +
            formatSection(Text::tr("Verbs:"), verbs) +
-           formatSection(Text::tr("First steps:"), firstSteps()) +
+           formatSection(Text::tr("First steps:"), gettingStartedRows()) +
            formatSection(Text::tr("Options:"),
                          {helpOptionRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
-           formatSection(Text::tr("Environment:"), environmentVariables()) +
+           formatSection(Text::tr("Environment:"), environmentVariableRows()) +
            formatParagraph(
                Text::tr("Passwords are read from the --secrets file, the environment or the "
                         "keyring. If one is missing, the terminal asks for it.")) +
-           formatSection(Text::tr("Exit codes:"), exitCodes()) +
+           formatSection(Text::tr("Exit codes:"), exitCodeRows()) +
            Text::tr("More: %1").arg(u"das-setup VERB --help, man das-setup\n"_s);
 }
 

@@ -11,9 +11,9 @@ struct HelpRow {
 };
 
 /// Returns the command lines that set up a new cluster, in order.
-QList<HelpRow> firstSteps();
-QList<HelpRow> environmentVariables();
-QList<HelpRow> exitCodes();
+QList<HelpRow> gettingStartedRows();
+QList<HelpRow> environmentVariableRows();
+QList<HelpRow> exitCodeRows();
 /// Returns the row of an option, such as "--out DIR", with its default value if it has one.
 HelpRow optionRow(const CommandOption &option);
 

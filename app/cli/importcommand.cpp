@@ -28,61 +28,65 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
         QJsonObject object = issueToJson(issue);
         object.insert(u"file"_s, issue.place.file);
         object.insert(u"line"_s, issue.place.line);
-        context.items.append(object);
+        context.jsonItems.append(object);
     }
-    context.endItems();
+    context.finishItemList();
 }
 
 /// Asks the user for what the SSH import needs to continue: trust in new host keys, permission to
 /// sign in to more hosts, or a sudo password. Returns false if the user declines or cannot be
 /// asked.
-bool answerQuestion(RemoteImport &remote, const CommandContext &context)
+bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &context)
 {
-    const auto count = static_cast<int>(remote.subjects().size());
-    const auto confirm = [&](const QString &word, const QString &option, const QString &question) {
-        for (const QString &subject : remote.subjects())
-            context.message(word.leftJustified(12) + subject);
-        const bool isYes = context.flag(option) || context.askYesNo(question);
-        if (!isYes && !context.isAtTerminal())
-            context.message(Text::tr("Skipped; %1 answers the question: %2").arg(option, question));
-        return isYes;
+    const auto count = static_cast<int>(remoteImport.subjects().size());
+    const auto askForConfirmation = [&](const QString &linePrefix, const QString &confirmingFlag,
+                                        const QString &question) {
+        for (const QString &hostDescription : remoteImport.subjects())
+            context.message(linePrefix.leftJustified(12) + hostDescription);
+        const bool isConfirmed = context.flag(confirmingFlag) || context.askYesNo(question);
+        if (!isConfirmed && !context.isAtTerminal())
+            context.message(
+                Text::tr("Skipped; %1 answers the question: %2").arg(confirmingFlag, question));
+        return isConfirmed;
     };
-    switch (remote.question()) {
+    switch (remoteImport.question()) {
     case RemoteImport::Question::HostKeys:
-        return confirm(u"new key"_s, u"--new-keys"_s,
-                       Text::tr("%n unknown host keys. Trust them?", nullptr, count));
+        return askForConfirmation(u"new key"_s, u"--new-keys"_s,
+                                  Text::tr("%n unknown host keys. Trust them?", nullptr, count));
     case RemoteImport::Question::Members:
-        return confirm(u"member"_s, u"--yes"_s,
-                       Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
+        return askForConfirmation(
+            u"member"_s, u"--yes"_s,
+            Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
     case RemoteImport::Question::SudoPassword:
     case RemoteImport::Question::None:
         break;
     }
-    const QString question = Text::tr("Password for sudo on %1").arg(remote.subjects().value(0));
+    const QString question =
+        Text::tr("Password for sudo on %1").arg(remoteImport.subjects().value(0));
     const QString password = promptForPassword(question, context).value_or(QString());
-    remote.setSudoPassword(password);
+    remoteImport.setSudoPassword(password);
     if (password.isEmpty())
         context.message(Text::tr("Skipped: %1 needs a password for sudo, or another SSH user")
-                            .arg(remote.subjects().value(0)));
+                            .arg(remoteImport.subjects().value(0)));
     return !password.isEmpty();
 }
 
 std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const QStringList &paths,
                                              const QString &folder, CommandContext &context)
 {
-    RemoteImport remote(addresses, context.text(u"--settings"_s));
+    RemoteImport remoteImport(addresses, context.text(u"--settings"_s));
     const auto neverCancel = [] { return false; };
-    Result<> runResult = remote.run(neverCancel);
-    for (; runResult && remote.question() != RemoteImport::Question::None;
-         runResult = remote.run(neverCancel)) {
-        if (!answerQuestion(remote, context))
-            remote.decline();
+    Result<> runResult = remoteImport.run(neverCancel);
+    for (; runResult && remoteImport.question() != RemoteImport::Question::None;
+         runResult = remoteImport.run(neverCancel)) {
+        if (!askUserToContinueImport(remoteImport, context))
+            remoteImport.decline();
     }
-    const Result<ImportedCluster> imported = runResult.and_then(
-        [&] { return remote.import(folder, context.text(u"--product"_s), paths); });
-    if (!imported)
-        context.stop(ExitFailure, imported.error());
-    return imported ? std::optional(*imported) : std::nullopt;
+    const Result<ImportedCluster> importedCluster = runResult.and_then(
+        [&] { return remoteImport.import(folder, context.text(u"--product"_s), paths); });
+    if (!importedCluster)
+        context.stop(ExitFailure, importedCluster.error());
+    return importedCluster ? std::optional(*importedCluster) : std::nullopt;
 }
 
 std::optional<ImportedCluster> importPaths(const QStringList &paths, CommandContext &context)
@@ -105,12 +109,13 @@ void runImport(CommandContext &context)
 {
     QStringList addresses;
     QStringList paths;
-    for (const QString &word : context.list(u"HOME"_s))
-        (isSshAddress(word) && !QFileInfo::exists(word) ? addresses : paths).append(word);
+    for (const QString &linePrefix : context.list(u"HOME"_s))
+        (isSshAddress(linePrefix) && !QFileInfo::exists(linePrefix) ? addresses : paths)
+            .append(linePrefix);
     const QString file = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
-    // The folder holds copies of the nodes' configuration files. Without --out it must be kept,
-    // because the plan that is printed refers to those copies.
+    // Delete the temporary copies of the nodes' configuration files only if --out is given.
+    // Otherwise the plan is printed to standard output and still refers to those copies.
     const auto removeSnapshots =
         qScopeGuard([&] { return file.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =

@@ -48,16 +48,16 @@ QStringList probeNames()
 
 /// Parses the comma-separated test names of --only, and fails if a name is unknown. "mysql" is
 /// accepted as the former name of the database test.
-Result<QStringList> parseProbeNames(const QString &only)
+Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
 {
-    const QStringList knownNames = probeNames();
+    const QStringList validProbeNames = probeNames();
     QStringList names;
-    for (const QString &part : only.split(u',', Qt::SkipEmptyParts)) {
-        const QString trimmed = part.trimmed();
-        const QString name = trimmed == "mysql"_L1 ? QString(kDatabaseProbe) : trimmed;
-        if (!knownNames.contains(name))
-            return fail(
-                Text::tr("--only: unknown test %1; use %2").arg(name, knownNames.join(", "_L1)));
+    for (const QString &listedName : commaSeparatedNames.split(u',', Qt::SkipEmptyParts)) {
+        const QString trimmedName = listedName.trimmed();
+        const QString name = trimmedName == "mysql"_L1 ? QString(kDatabaseProbe) : trimmedName;
+        if (!validProbeNames.contains(name))
+            return fail(Text::tr("--only: unknown test %1; use %2")
+                            .arg(name, validProbeNames.join(", "_L1)));
         names.append(name);
     }
     return names;
@@ -75,21 +75,21 @@ Result<std::chrono::milliseconds> parseTimeout(const QString &seconds)
 }
 
 /// Returns the names of the passwords that the selected connection tests need.
-QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &only)
+QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &selectedProbeNames)
 {
-    QStringList needed;
-    const auto isChosen = [&only](const QString &name) {
-        return only.isEmpty() || only.contains(name);
+    QStringList passwordNames;
+    const auto isProbeSelected = [&selectedProbeNames](const QString &name) {
+        return selectedProbeNames.isEmpty() || selectedProbeNames.contains(name);
     };
-    if (isChosen(kDatabaseProbe))
-        needed.append(databasePasswordNames(plan));
-    if (isChosen(u"svn"_s) && plan.deploymentSync.kind == SyncKind::Svn)
-        needed.append(u"svn.password"_s);
-    return needed;
+    if (isProbeSelected(kDatabaseProbe))
+        passwordNames.append(databasePasswordNames(plan));
+    if (isProbeSelected(u"svn"_s) && plan.deploymentSync.kind == SyncKind::Svn)
+        passwordNames.append(u"svn.password"_s);
+    return passwordNames;
 }
 
-void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout,
-              CommandContext &context)
+void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout,
+                   CommandContext &context)
 {
     ProbeRunner runner;
     QList<QFuture<ProbeReport>> futures;
@@ -101,10 +101,10 @@ void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout,
         for (const ProbeReport &report : future.results()) {
             if (report.status == ProbeStatus::Failed)
                 context.exitCode = ExitNegative;
-            context.printItem(formatProbeReport(report), probeReportToJson(report));
+            context.printListItem(formatProbeReport(report), probeReportToJson(report));
         }
     }
-    context.endItems();
+    context.finishItemList();
 }
 
 void runProbe(CommandContext &context)
@@ -116,9 +116,9 @@ void runProbe(CommandContext &context)
     if (!timeout)
         return context.stop(ExitUsage, timeout.error());
     std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
-    if (!work || !addSecrets(*work, requiredPasswordNames(work->plan, *only), context))
+    if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *only), context))
         return;
-    runTasks(probeTasks({work->plan, work->profile, work->secrets}, *only), *timeout, context);
+    runProbeTasks(probeTasks({work->plan, work->profile, work->secrets}, *only), *timeout, context);
 }
 
 } // namespace

@@ -16,9 +16,9 @@ void runProducts(CommandContext &context)
         return context.stop(context.flag(u"--check"_s) ? ExitNegative : ExitFailure,
                             profiles.error());
     for (const ProductProfile &profile : *profiles)
-        context.printItem(profile.id + u'\t' + profile.title,
-                          {{u"id"_s, profile.id}, {u"title"_s, profile.title}});
-    context.endItems();
+        context.printListItem(profile.id + u'\t' + profile.title,
+                              {{u"id"_s, profile.id}, {u"title"_s, profile.title}});
+    context.finishItemList();
 }
 
 } // namespace

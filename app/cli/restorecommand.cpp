@@ -42,11 +42,11 @@ void listSets(const QStringList &homes, CommandContext &context)
         if (!sets)
             return context.stop(ExitFailure, sets.error());
         for (const BackupSet &set : *sets)
-            context.printItem(Text::tr("%1  %2  %n files", nullptr, int(set.files.size()))
-                                  .arg(stateName(set.state), set.folder()),
-                              objectOf(set));
+            context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(set.files.size()))
+                                      .arg(stateName(set.state), set.folder()),
+                                  objectOf(set));
     }
-    context.endItems();
+    context.finishItemList();
 }
 
 /// What restoring would do to each file that was edited, as a diff.

@@ -184,7 +184,7 @@ void runRollout(CommandContext &context)
         return context.stop(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
     const RolloutKind kind = kindOf(context);
     const bool needsSecrets = kind == RolloutKind::Rollout || kind == RolloutKind::DryRun;
-    if (needsSecrets && !addPlanSecrets(*work, false, context))
+    if (needsSecrets && !loadPlanSecrets(*work, false, context))
         return;
     if (kind == RolloutKind::PutBack && !context.flag(u"--yes"_s) &&
         !context.askYesNo(

@@ -23,7 +23,7 @@ void writeSample(ClusterPlan plan, const QString &folder, CommandContext &contex
     plan.source = QFileInfo(*zipPath).fileName();
     const QString planPath = folder + u"/sample.dasplan"_s;
     if (context.write(planPath, planToJson(plan)))
-        context.printWritten({*zipPath, planPath});
+        context.printWrittenPaths({*zipPath, planPath});
 }
 
 void runSample(CommandContext &context)
@@ -45,8 +45,8 @@ void runSample(CommandContext &context)
                  .arg(name)});
     if (!profile->patterns.contains(*pattern)) {
         QStringList names;
-        for (const Pattern other : profile->patterns)
-            names.append(patternName(other));
+        for (const Pattern supportedPattern : profile->patterns)
+            names.append(patternName(supportedPattern));
         context.stop(ExitUsage, {Text::tr("--pattern: %1 does not support %2; use %3")
                                      .arg(profile->title, name, names.join(u", "_s))});
         return;

@@ -27,25 +27,25 @@ using namespace std::chrono_literals;
 namespace {
 
 /// Turns off the terminal's echo for the lifetime of the object.
-class NoEcho {
+class TerminalEchoBlocker {
 public:
-    NoEcho()
+    TerminalEchoBlocker()
     {
-        m_isTerminal = tcgetattr(STDIN_FILENO, &m_savedSettings) == 0;
-        termios noEchoSettings = m_savedSettings;
+        m_isTerminal = tcgetattr(STDIN_FILENO, &m_originalTerminalSettings) == 0;
+        termios noEchoSettings = m_originalTerminalSettings;
         noEchoSettings.c_lflag &= ~tcflag_t(ECHO);
         if (m_isTerminal)
             tcsetattr(STDIN_FILENO, TCSAFLUSH, &noEchoSettings);
     }
-    ~NoEcho()
+    ~TerminalEchoBlocker()
     {
         if (m_isTerminal)
-            tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_savedSettings);
+            tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_originalTerminalSettings);
     }
-    Q_DISABLE_COPY_MOVE(NoEcho)
+    Q_DISABLE_COPY_MOVE(TerminalEchoBlocker)
 
 private:
-    termios m_savedSettings{};
+    termios m_originalTerminalSettings{};
     bool m_isTerminal = false;
 };
 
@@ -53,10 +53,10 @@ private:
 /// "connections.NAME.password" or "databases.PURPOSE.password".
 bool isPasswordName(const QString &key)
 {
-    const bool hasKnownPrefix =
+    const bool hasPasswordKeyPrefix =
         key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
     return key == kDatabasePasswordName || key == kSvnPasswordName ||
-           (hasKnownPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
+           (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
 }
 
 Result<> readSecretsFile(const QString &path, Secrets &secrets)
@@ -69,21 +69,23 @@ Result<> readSecretsFile(const QString &path, Secrets &secrets)
         QFileDevice::WriteOther;
     if (QFileInfo(path).permissions() & kGroupAndOtherAccess)
         return fail(Text::tr("other users can access this file; run chmod 600 on it"), path);
-    const Result<JsonNode> tree = parseJson(*bytes, path);
-    if (!tree)
-        return tl::unexpected(tree.error());
-    if (tree->kind != JsonNode::Kind::Object)
-        return fail(Text::tr("must be a JSON object: {...}"), path, tree->line);
-    for (const JsonMember &entry : tree->members) {
-        if (!isPasswordName(entry.key))
+    const Result<JsonNode> secretsJson = parseJson(*bytes, path);
+    if (!secretsJson)
+        return tl::unexpected(secretsJson.error());
+    if (secretsJson->kind != JsonNode::Kind::Object)
+        return fail(Text::tr("must be a JSON object: {...}"), path, secretsJson->line);
+    for (const JsonMember &passwordMember : secretsJson->members) {
+        if (!isPasswordName(passwordMember.key))
             return fail(
                 Text::tr("unknown key; use %1 and %2").arg(kDatabasePasswordName, kSvnPasswordName),
-                path, entry.line);
-        if (entry.value.kind != JsonNode::Kind::Text)
-            return fail(Text::tr("%1: must be text in quotes").arg(entry.key), path, entry.line);
-        if (secrets.contains(entry.key))
-            return fail(Text::tr("%1: duplicate key").arg(entry.key), path, entry.line);
-        secrets.insert(entry.key, entry.value.text);
+                path, passwordMember.line);
+        if (passwordMember.value.kind != JsonNode::Kind::Text)
+            return fail(Text::tr("%1: must be text in quotes").arg(passwordMember.key), path,
+                        passwordMember.line);
+        if (secrets.contains(passwordMember.key))
+            return fail(Text::tr("%1: duplicate key").arg(passwordMember.key), path,
+                        passwordMember.line);
+        secrets.insert(passwordMember.key, passwordMember.value.text);
     }
     return {};
 }
@@ -94,16 +96,16 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
                      const CommandContext &context, Secrets &secrets)
 {
     QEventLoop loop;
-    int pendingCount = 0;
+    int pendingReplyCount = 0;
     for (const QString &name : names) {
         const QString key = keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
             continue;
-        ++pendingCount;
+        ++pendingReplyCount;
         context.streams.keyring->read(key, [&, name](const KeyringReply &reply) {
             if (reply.kind == KeyringReply::Done)
                 secrets.insert(name, reply.password);
-            if (--pendingCount == 0)
+            if (--pendingReplyCount == 0)
                 loop.quit();
         });
     }
@@ -111,7 +113,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
         if (context.isAtTerminal())
             context.message(Text::tr("Waiting for the keyring. You may have to unlock it."));
     });
-    if (pendingCount > 0)
+    if (pendingReplyCount > 0)
         loop.exec();
 }
 
@@ -123,58 +125,58 @@ std::optional<QString> promptForPassword(const QString &name, const CommandConte
         return std::nullopt;
     context.streams.err << name.toStdString() << ": " << std::flush;
     std::string line;
-    const NoEcho noEcho;
-    const bool isRead = bool(std::getline(context.streams.in, line));
+    const TerminalEchoBlocker echoBlocker;
+    const bool wasLineRead = bool(std::getline(context.streams.in, line));
     context.streams.err << '\n';
-    return isRead ? std::optional(QString::fromStdString(line)) : std::nullopt;
+    return wasLineRead ? std::optional(QString::fromStdString(line)) : std::nullopt;
 }
 
 namespace {
 
-/// Returns whether to prompt for the optional password `name`. Returns false for a database on a
-/// server such as Oracle, where each database is a user (schema), because those users usually all
-/// have the same password.
+/// Returns whether to prompt for the optional password `name`. There is no prompt for the password
+/// of an individual Oracle schema, because the schemas usually all use the connection's password.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
-    return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &shared) {
-        return databasePasswordName(shared.key) == name &&
-               plan.connectionOf(plan.databases.*shared.member).type->usesUserAsDatabase;
+    return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
+        return databasePasswordName(sharedDatabase.key) == name &&
+               plan.connectionOf(plan.databases.*sharedDatabase.member).type->usesUserAsDatabase;
     });
 }
 
 Error missingPasswordError(const QString &name)
 {
-    const char *variable = name == kDatabasePasswordName ? kDatabasePasswordVariable
-                           : name == kSvnPasswordName    ? kSvnPasswordVariable
-                                                         : nullptr;
-    if (variable == nullptr)
+    const char *environmentVariable = name == kDatabasePasswordName ? kDatabasePasswordVariable
+                                      : name == kSvnPasswordName    ? kSvnPasswordVariable
+                                                                    : nullptr;
+    if (environmentVariable == nullptr)
         return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE").arg(name)};
     return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE or %2")
-                .arg(name, QLatin1StringView(variable))};
+                .arg(name, QLatin1StringView(environmentVariable))};
 }
 
 } // namespace
 
-Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &needed,
+Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
-                            const QStringList &optional)
+                            const QStringList &optionalNames)
 {
     Secrets secrets;
     if (!secretsFile.isEmpty()) {
-        const Result<> read = readSecretsFile(secretsFile, secrets);
-        if (!read)
-            return tl::unexpected(read.error());
+        const Result<> readResult = readSecretsFile(secretsFile, secrets);
+        if (!readResult)
+            return tl::unexpected(readResult.error());
     }
-    const QString firstConnectionKey = u"connections.%1.password"_s.arg(plan.connection().name);
-    if (secrets.contains(firstConnectionKey) && !secrets.contains(kDatabasePasswordName))
-        secrets.insert(kDatabasePasswordName, secrets.take(firstConnectionKey));
+    const QString firstConnectionPasswordName =
+        u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets.contains(firstConnectionPasswordName) && !secrets.contains(kDatabasePasswordName))
+        secrets.insert(kDatabasePasswordName, secrets.take(firstConnectionPasswordName));
     for (const auto &[name, password] : context.streams.environment.asKeyValueRange()) {
-        if ((needed + optional).contains(name) && !secrets.contains(name))
+        if ((requiredNames + optionalNames).contains(name) && !secrets.contains(name))
             secrets.insert(name, password);
     }
     if (context.streams.keyring != nullptr)
-        readFromKeyring(needed + optional, plan, context, secrets);
-    for (const QString &name : needed) {
+        readFromKeyring(requiredNames + optionalNames, plan, context, secrets);
+    for (const QString &name : requiredNames) {
         if (secrets.contains(name))
             continue;
         const std::optional<QString> value = promptForPassword(name, context);
@@ -182,7 +184,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
             return tl::unexpected(missingPasswordError(name));
         secrets.insert(name, *value);
     }
-    for (const QString &name : optional) {
+    for (const QString &name : optionalNames) {
         if (secrets.contains(name) || !shouldPromptFor(name, plan))
             continue;
         const QString question = Text::tr("%1 (press Enter to keep the current one)").arg(name);
@@ -193,11 +195,11 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
     return secrets;
 }
 
-bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &context,
-                const QStringList &optional)
+bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandContext &context,
+                 const QStringList &optionalNames)
 {
     const Result<Secrets> secrets =
-        readSecrets(context.text(u"--secrets"_s), needed, work.plan, context, optional);
+        readSecrets(context.text(u"--secrets"_s), requiredNames, work.plan, context, optionalNames);
     if (secrets)
         work.secrets = *secrets;
     else
@@ -205,12 +207,13 @@ bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &co
     return secrets.has_value();
 }
 
-bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context)
+bool loadPlanSecrets(ClusterWork &work, bool arePasswordsOptional, CommandContext &context)
 {
-    const QStringList requiredNames = missingSecrets(work.plan, {});
-    return areOptional
-               ? addSecrets(work, {}, context, requiredNames + optionalSecretNames(work.plan))
-               : addSecrets(work, requiredNames, context, optionalSecretNames(work.plan));
+    const QStringList requiredPasswordNames = missingSecrets(work.plan, {});
+    return arePasswordsOptional
+               ? loadSecrets(work, {}, context,
+                             requiredPasswordNames + optionalSecretNames(work.plan))
+               : loadSecrets(work, requiredPasswordNames, context, optionalSecretNames(work.plan));
 }
 
 } // namespace das

@@ -81,13 +81,13 @@ QJsonObject objectOf(const NodeVerdict &verdict)
 void report(const QList<NodeVerdict> &verdicts, CommandContext &context)
 {
     for (const NodeVerdict &verdict : verdicts) {
-        context.printItem(lineOf(verdict), objectOf(verdict));
+        context.printListItem(lineOf(verdict), objectOf(verdict));
         if (context.wantsJson())
             continue;
         for (const Issue &issue : verdict.issues)
             context.message(lineOf(issue, verdict.node));
     }
-    context.endItems();
+    context.finishItemList();
 }
 
 void runVerify(CommandContext &context)
@@ -126,7 +126,7 @@ Command verifyCommand()
         {u"das-setup verify orders.dasplan"_s,
          u"das-setup verify orders.dasplan --logs receiver1=receiver1.log analyzer1=analyzer1.log"_s},
         {planOption(),
-         {u"--logs"_s, OptionKind::Several,
+         {u"--logs"_s, OptionKind::Repeatable,
           Text::tr("Reads this log instead of the one in the installation folder"), u"NODE=FILE"_s,
           Completion::nodeAndFile()},
          jsonOption(u"node, state, members, missing, errors, warnings"_s)},

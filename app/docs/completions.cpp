@@ -49,10 +49,11 @@ QString completionCall(const Program &program, const Completion &completion)
     return {};
 }
 
-/// Returns the `case` branches of the bash completion script for one command. Each branch has the
-/// form "VERB:OPTION) CALL ;;", and `verb` is the shell pattern that is written for VERB.
-QString bashBranches(const Program &program, const QString &verb, const Command &command,
-                     const QList<InfoOption> &infoOptions)
+/// Returns the `case` branches of the bash completion script for one command, such as
+/// "bundle:--out) CODE ;;", where CODE offers the option's values. `verb` is the shell pattern
+/// before the colon.
+QString bashCaseBranches(const Program &program, const QString &verb, const Command &command,
+                         const QList<InfoOption> &infoOptions)
 {
     const QString branchFormat = u"    %1:%2) %3 ;;\n"_s;
     QString branches;
@@ -66,8 +67,9 @@ QString bashBranches(const Program &program, const QString &verb, const Command 
     }
     for (const InfoOption &option : infoOptions)
         names.append(option.name);
-    const QString offerNames = shellFunctionPrefix(program) + u"_words "_s + quotedWords(names);
-    return branches + branchFormat.arg(verb, u"options"_s, offerNames);
+    const QString offerOptionNamesCall =
+        shellFunctionPrefix(program) + u"_words "_s + quotedWords(names);
+    return branches + branchFormat.arg(verb, u"options"_s, offerOptionNamesCall);
 }
 
 QString zshDescription(const QString &help)
@@ -79,11 +81,11 @@ QString zshDescription(const QString &help)
 }
 
 /// Returns the specification of an option for zsh's _arguments; see zshcompsys(1).
-QString zshSpecification(const Program &program, const CommandOption &option)
+QString zshOptionSpec(const Program &program, const CommandOption &option)
 {
-    // The braces around the call make zsh run it unchanged, without adding options for compadd.
-    const QString call = completionCall(program, option.completion);
-    const QString action = call.isEmpty() ? QString() : u'{' + call + u'}';
+    // zsh runs completion code that is enclosed in braces as it is, without inserting arguments.
+    const QString completionCode = completionCall(program, option.completion);
+    const QString action = completionCode.isEmpty() ? QString() : u'{' + completionCode + u'}';
     if (option.isPositional()) {
         const QString count = option.kind == OptionKind::List ? u"*"_s : QString();
         return u"%1:%2:%3"_s.arg(count, option.name, action);
@@ -92,7 +94,7 @@ QString zshSpecification(const Program &program, const CommandOption &option)
     if (option.kind == OptionKind::Flag)
         return option.name + description;
     const QString specificationFormat =
-        option.kind == OptionKind::Several ? u"*%1%2:*-*:%3:%4"_s : u"%1=%2:%3:%4"_s;
+        option.kind == OptionKind::Repeatable ? u"*%1%2:*-*:%3:%4"_s : u"%1=%2:%3:%4"_s;
     return specificationFormat.arg(option.name, description, option.value, action);
 }
 
@@ -108,15 +110,15 @@ QString zshArguments(const Program &program, const Command &command,
         }
     }
     for (const CommandOption &option : command.options)
-        specifications.append(zshSpecification(program, option));
+        specifications.append(zshOptionSpec(program, option));
     QString arguments;
     for (const QString &specification : specifications)
         arguments += u" \\\n    "_s + shellQuoted(specification);
     return arguments;
 }
 
-/// Returns the fish shell's `complete` commands for the options of `command`, one per line. Each
-/// line starts with `linePrefix`.
+/// Returns the fish shell's `completeCommandPrefix` commands for the options of `command`, one per
+/// line. Each line starts with `linePrefix`.
 QString fishCommandRules(const Program &program, const QString &linePrefix, const Command &command,
                          const QList<InfoOption> &infoOptions)
 {
@@ -134,8 +136,9 @@ QString fishCommandRules(const Program &program, const QString &linePrefix, cons
             rules += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
             rules += u" -d "_s + shellQuoted(firstSentence(option.help));
         }
-        if (const QString call = completionCall(program, option.completion); !call.isEmpty())
-            rules += u" -k -a "_s + shellQuoted(u'(' + call + u')');
+        if (const QString completionCode = completionCall(program, option.completion);
+            !completionCode.isEmpty())
+            rules += u" -k -a "_s + shellQuoted(u'(' + completionCode + u')');
         rules += u'\n';
     }
     return rules;
@@ -146,12 +149,12 @@ QString fishCommandRules(const Program &program, const QString &linePrefix, cons
 QString bashRules(const Program &program)
 {
     if (program.verbs.isEmpty())
-        return bashBranches(program, u"*"_s, program.command, program.infoOptions);
-    QString branches = bashBranches(program, {}, program.command, program.infoOptions);
+        return bashCaseBranches(program, u"*"_s, program.command, program.infoOptions);
+    QString branches = bashCaseBranches(program, {}, program.command, program.infoOptions);
     QStringList names;
     for (const Command &verb : program.verbs) {
         names.append(verb.name);
-        branches += bashBranches(program, verb.name, verb, program.verbInfoOptions);
+        branches += bashCaseBranches(program, verb.name, verb, program.verbInfoOptions);
     }
     return u"    :argument) %1_words %2 ;;\n"_s.arg(shellFunctionPrefix(program),
                                                     quotedWords(names)) +
@@ -183,18 +186,21 @@ verb:*) _describe verb verbs ;;
 
 QString fishRules(const Program &program)
 {
-    const QString complete = u"complete -c "_s + program.command.name;
+    const QString completeCommandPrefix = u"complete -c "_s + program.command.name;
     if (program.verbs.isEmpty())
-        return fishCommandRules(program, complete, program.command, program.infoOptions);
-    const auto completeAfter = [&](const QString &verb) {
-        return complete + u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), verb);
+        return fishCommandRules(program, completeCommandPrefix, program.command,
+                                program.infoOptions);
+    const auto linePrefixForVerb = [&](const QString &verb) {
+        return completeCommandPrefix +
+               u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), verb);
     };
     QString rules =
-        fishCommandRules(program, completeAfter({}), program.command, program.infoOptions);
+        fishCommandRules(program, linePrefixForVerb({}), program.command, program.infoOptions);
     for (const Command &verb : program.verbs) {
-        rules += u"\n%1 -a %2 -d %3\n"_s.arg(completeAfter({}), verb.name,
+        rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForVerb({}), verb.name,
                                              shellQuoted(verb.description));
-        rules += fishCommandRules(program, completeAfter(verb.name), verb, program.verbInfoOptions);
+        rules +=
+            fishCommandRules(program, linePrefixForVerb(verb.name), verb, program.verbInfoOptions);
     }
     return rules;
 }

@@ -19,11 +19,11 @@ namespace das {
 namespace {
 
 /// A file that is made by replacing the placeholders in a template.
-struct Document {
+struct TemplatedDocument {
     QString fileName;
     QString templateName;
     /// The text for each placeholder, by name. A template writes the placeholder as @NAME@.
-    QMap<QString, QString> texts;
+    QMap<QString, QString> textByPlaceholder;
 };
 
 const InfoOption kHelpOption{u"--help"_s, u"-h"_s, u"Prints the help"_s};
@@ -46,52 +46,53 @@ Program wizardProgram()
                             {u"--version"_s, u"-v"_s, u"Prints the version"_s}}};
 }
 
-Document commandLineManPage(const Program &program)
+TemplatedDocument commandLineManPage(const Program &program)
 {
     return {u"das-setup.1"_s,
             u"das-setup.1.in"_s,
             {{u"OPTIONS"_s, manOptions(program)},
              {u"VERBS"_s, manVerbs(program)},
-             {u"ENVIRONMENT"_s, manList(environmentVariables())},
-             {u"EXIT_CODES"_s, manList(exitCodes())},
-             {u"FIRST_STEPS"_s, manList(firstSteps())}}};
+             {u"ENVIRONMENT"_s, manList(environmentVariableRows())},
+             {u"EXIT_CODES"_s, manList(exitCodeRows())},
+             {u"FIRST_STEPS"_s, manList(gettingStartedRows())}}};
 }
 
-Document wizardManPage(const Program &program)
+TemplatedDocument wizardManPage(const Program &program)
 {
-    QList<HelpRow> pages;
+    QList<HelpRow> wizardPageRows;
     for (const QString &id : stepIds())
-        pages.append({id, stepTitle(id)});
+        wizardPageRows.append({id, stepTitle(id)});
     return {u"das-setup-wizard.1"_s,
             u"das-setup-wizard.1.in"_s,
             {{u"SYNOPSIS"_s, manSynopsis(program)},
              {u"OPTIONS"_s, manOptions(program)},
-             {u"PAGES"_s, manList(pages)},
+             {u"PAGES"_s, manList(wizardPageRows)},
              {u"EXAMPLES"_s, manExamples(program.command.examples)}}};
 }
 
 /// Returns the completion scripts of `program` for bash, zsh and fish. Each script has the file
 /// name under which its shell looks for it.
-QList<Document> completions(const Program &program)
+QList<TemplatedDocument> completions(const Program &program)
 {
     const QString name = program.command.name;
-    const auto texts = [&](const QString &rules) {
+    const auto textByPlaceholder = [&](const QString &rules) {
         return QMap<QString, QString>{
             {u"PROGRAM"_s, name}, {u"PREFIX"_s, shellFunctionPrefix(program)}, {u"RULES"_s, rules}};
     };
-    return {{name, u"completion.bash.in"_s, texts(bashRules(program))},
-            {u'_' + name, u"completion.zsh.in"_s, texts(zshRules(program))},
-            {name + u".fish"_s, u"completion.fish.in"_s, texts(fishRules(program))}};
+    return {{name, u"completion.bash.in"_s, textByPlaceholder(bashRules(program))},
+            {u'_' + name, u"completion.zsh.in"_s, textByPlaceholder(zshRules(program))},
+            {name + u".fish"_s, u"completion.fish.in"_s, textByPlaceholder(fishRules(program))}};
 }
 
-Result<> writeDocument(const Document &document, const QString &templateFolder,
+Result<> writeDocument(const TemplatedDocument &document, const QString &templateFolder,
                        const QString &outputFolder)
 {
-    const Result<QByteArray> source = readFile(templateFolder + u'/' + document.templateName);
-    if (!source)
-        return tl::unexpected(source.error());
-    QString content = QString::fromUtf8(*source);
-    for (const auto &[name, text] : document.texts.asKeyValueRange()) {
+    const Result<QByteArray> templateBytes =
+        readFile(templateFolder + u'/' + document.templateName);
+    if (!templateBytes)
+        return tl::unexpected(templateBytes.error());
+    QString content = QString::fromUtf8(*templateBytes);
+    for (const auto &[name, text] : document.textByPlaceholder.asKeyValueRange()) {
         // Drop the text's final line break, because the template has one after the placeholder.
         content.replace(u'@' + name + u'@', text.endsWith(u'\n') ? text.chopped(1) : text);
     }
@@ -105,10 +106,11 @@ Result<> writeDocuments(const QStringList &arguments)
 {
     if (arguments.size() != 3)
         return fail(u"Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER"_s);
-    const Program commandLine = commandLineProgram();
+    const Program cliProgram = commandLineProgram();
     const Program wizard = wizardProgram();
-    const QList<Document> manPages{commandLineManPage(commandLine), wizardManPage(wizard)};
-    for (const Document &document : manPages + completions(commandLine) + completions(wizard)) {
+    const QList<TemplatedDocument> manPages{commandLineManPage(cliProgram), wizardManPage(wizard)};
+    for (const TemplatedDocument &document :
+         manPages + completions(cliProgram) + completions(wizard)) {
         if (Result<> written = writeDocument(document, arguments[1], arguments[2]); !written)
             return written;
     }

@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// An option that prints information and exits, such as --help. The parsers provide these options
-/// themselves, so they are not in the command table.
+/// An option that prints information and exits, such as --help. The command line parsers add these
+/// options automatically, so Command::options does not list them.
 struct InfoOption {
     QString name;      ///< The long option name, such as "--help".
     QString shortName; ///< The short option name, such as "-h". Empty if there is none.

@@ -20,7 +20,7 @@ struct PageOnScreen {
     explicit PageOnScreen(const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,
                                                                QStringLiteral("wso2das-3.0.0")))
     {
-        ConnectionTests::of(session).setTaskSource(
+        ConnectionTests::of(session).setTaskFactory(
             [](const ProbeInput &) { return QList<ProbeTask>(); });
         session.start(plan);
         page = std::make_unique<Page>(session);

@@ -88,7 +88,7 @@ PrivateSettings::PrivateSettings()
 WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &pages)
     : m_wizard(m_session, pages)
 {
-    ConnectionTests::of(m_session).setTaskSource(
+    ConnectionTests::of(m_session).setTaskFactory(
         [](const ProbeInput &) { return QList<ProbeTask>(); });
     m_session.start(plan);
     m_wizard.setDialogs(m_dialogs);

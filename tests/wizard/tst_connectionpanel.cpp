@@ -73,7 +73,7 @@ struct Window {
     explicit Window(const QString &step, const QList<ProbeTask> &tasks)
         : driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
-        ConnectionTests::of(driver.session()).setTaskSource([tasks](const ProbeInput &) {
+        ConnectionTests::of(driver.session()).setTaskFactory([tasks](const ProbeInput &) {
             return tasks;
         });
         driver.session().setSecrets(
@@ -265,7 +265,7 @@ private slots:
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         int created = 0;
-        window.page()->findChild<DatabaseCreation *>()->setCreator(
+        window.page()->findChild<DatabaseCreation *>()->setCreateFunction(
             [&created](const ProbeInput &input, const std::function<bool()> &) {
                 created += input.secrets.value(kDatabasePasswordName) == u"s3cret"_s ? 1 : 100;
                 return Result<QStringList>(QStringList{u"metrics"_s});
@@ -288,7 +288,7 @@ private slots:
     void failed_database_creation_shows_the_error()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.page()->findChild<DatabaseCreation *>()->setCreator(
+        window.page()->findChild<DatabaseCreation *>()->setCreateFunction(
             [](const ProbeInput &, const std::function<bool()> &) {
                 return Result<QStringList>(fail(u"root may not create metrics"_s));
             });
@@ -394,7 +394,7 @@ private slots:
         {
             PlanSession session;
             DatabaseCreation creation(session);
-            creation.setCreator([](const ProbeInput &, const CancelCheck &isCancelled) {
+            creation.setCreateFunction([](const ProbeInput &, const CancelCheck &isCancelled) {
                 while (!isCancelled())
                     QThread::yieldCurrentThread();
                 return Result<QStringList>(QStringList());

@@ -36,7 +36,7 @@ struct Scene {
     }
     void readScript()
     {
-        tests().setTaskSource([this](const ProbeInput &input) {
+        tests().setTaskFactory([this](const ProbeInput &input) {
             QList<ProbeTask> tasks{
                 scriptedTask(u"databases"_s, input.plan.connection().host + u":3306"_s,
                              u"connections/main/host"_s,
@@ -73,9 +73,9 @@ private slots:
     {
         Scene scene;
         QCOMPARE(scene.counts().targets, 3);
-        QCOMPARE(scene.counts().notPassed, 3);
+        QCOMPARE(scene.counts().notPassedCount, 3);
         QCOMPARE(scene.counts().failed, 0);
-        QVERIFY(!scene.counts().testedAt.isValid());
+        QVERIFY(!scene.counts().lastTestEndedAt.isValid());
         QVERIFY(scene.tests().reports().isEmpty());
     }
 
@@ -88,8 +88,8 @@ private slots:
         QCOMPARE(reports[0].title, u"Server"_s);
         QCOMPARE(reports[1].title, u"Sign-in"_s);
         QCOMPARE(reports[3].target, u"zk2:2181"_s);
-        QCOMPARE(scene.counts().notPassed, 0);
-        QVERIFY(scene.counts().testedAt.isValid());
+        QCOMPARE(scene.counts().notPassedCount, 0);
+        QVERIFY(scene.counts().lastTestEndedAt.isValid());
     }
 
     void results_arrive_while_the_test_runs()
@@ -111,8 +111,8 @@ private slots:
     {
         Scene scene;
         scene.test({u"zookeeper"_s});
-        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassed, 0);
-        QCOMPARE(scene.counts({u"databases"_s}).notPassed, 1);
+        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassedCount, 0);
+        QCOMPARE(scene.counts({u"databases"_s}).notPassedCount, 1);
     }
 
     void counts_follow_the_report_status_data()
@@ -132,7 +132,7 @@ private slots:
         scene.signIn = status;
         scene.readScript();
         scene.test({u"databases"_s});
-        QTEST(scene.counts({u"databases"_s}).notPassed, "notProved");
+        QTEST(scene.counts({u"databases"_s}).notPassedCount, "notProved");
         QTEST(scene.counts({u"databases"_s}).failed, "failed");
         QTEST(scene.counts({u"databases"_s}).warned, "warned");
     }
@@ -170,7 +170,7 @@ private slots:
         QTEST(scene.counts({u"zookeeper"_s}).isStale, "zookeeper");
         const int expected = (scene.counts({u"databases"_s}).isStale ? 1 : 0) +
                              (scene.counts({u"zookeeper"_s}).isStale ? 2 : 0);
-        QCOMPARE(scene.counts().notPassed, expected);
+        QCOMPARE(scene.counts().notPassedCount, expected);
     }
 
     void undo_makes_a_stale_test_valid_again()
@@ -182,28 +182,28 @@ private slots:
         QCOMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 2);
         scene.session.undoStack().undo();
         QVERIFY(!scene.counts().isStale);
-        QCOMPARE(scene.counts().notPassed, 0);
+        QCOMPARE(scene.counts().notPassedCount, 0);
     }
 
     void host_name_test_counts_only_after_it_fails()
     {
         Scene scene;
-        scene.tests().setTaskSource([](const ProbeInput &) {
+        scene.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
                 scriptedTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
                 scriptedTask(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
                              {{u"Name"_s, ProbeStatus::Failed}})};
         });
-        QCOMPARE(scene.counts().notPassed, 0);
+        QCOMPARE(scene.counts().notPassedCount, 0);
         scene.test();
-        QCOMPARE(scene.counts().notPassed, 1);
+        QCOMPARE(scene.counts().notPassedCount, 1);
     }
 
     void every_test_run_creates_new_tasks()
     {
         Scene scene;
         int made = 0;
-        scene.tests().setTaskSource([&made](const ProbeInput &) {
+        scene.tests().setTaskFactory([&made](const ProbeInput &) {
             ++made;
             return QList<ProbeTask>{
                 scriptedTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
@@ -221,7 +221,7 @@ private slots:
         scene.session.update(u"change"_s,
                              [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.clear(); });
         QTRY_COMPARE(scene.counts().targets, 1);
-        QCOMPARE(scene.counts().notPassed, 0);
+        QCOMPARE(scene.counts().notPassedCount, 0);
     }
 
     void starting_another_plan_clears_the_results()
@@ -229,8 +229,8 @@ private slots:
         Scene scene;
         scene.test();
         scene.session.start(scene.session.plan());
-        QVERIFY(!scene.counts().testedAt.isValid());
-        QCOMPARE(scene.counts().notPassed, 3);
+        QVERIFY(!scene.counts().lastTestEndedAt.isValid());
+        QCOMPARE(scene.counts().notPassedCount, 3);
     }
 
     void probe_does_not_start_without_its_password()
@@ -239,9 +239,9 @@ private slots:
         scene.session.setSecrets({});
         QCOMPARE(scene.tests().missingPasswords(), QStringList{u"mysql.password"_s});
         scene.test();
-        QCOMPARE(scene.counts({u"databases"_s}).notPassed, 1);
-        QVERIFY(!scene.counts({u"databases"_s}).testedAt.isValid());
-        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassed, 0);
+        QCOMPARE(scene.counts({u"databases"_s}).notPassedCount, 1);
+        QVERIFY(!scene.counts({u"databases"_s}).lastTestEndedAt.isValid());
+        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassedCount, 0);
     }
 
     void stop_keeps_the_reports_so_far()
@@ -281,7 +281,7 @@ private slots:
         {
             PlanSession session;
             ConnectionTests &tests = ConnectionTests::of(session);
-            tests.setTaskSource([](const ProbeInput &) {
+            tests.setTaskFactory([](const ProbeInput &) {
                 QList<ProbeTask> tasks;
                 for (int i = 0; i < 20; ++i)
                     tasks.append(test::hangingTask(u"hosts"_s, QString::number(i), u"hosts"_s));

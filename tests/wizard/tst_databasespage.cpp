@@ -476,7 +476,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
                             {u"notCreatable"_s, QJsonArray()},
                             {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
     ConnectionTests &tests = ConnectionTests::of(screen.session);
-    tests.setTaskSource([found](const ProbeInput &) {
+    tests.setTaskFactory([found](const ProbeInput &) {
         return QList<ProbeTask>{test::scriptedTask(
             kDatabaseProbe, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, found}})};
@@ -500,7 +500,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
 {
     Screen screen;
     ConnectionTests &tests = ConnectionTests::of(screen.session);
-    tests.setTaskSource([](const ProbeInput &) {
+    tests.setTaskFactory([](const ProbeInput &) {
         return QList<ProbeTask>{test::scriptedTask(
             kDatabaseProbe, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
             {{u"Reachable"_s, ProbeStatus::Failed}, {u"Databases"_s, ProbeStatus::Skipped}})};
@@ -546,7 +546,8 @@ void TestDatabasesPage::empty_host_is_not_an_error_until_it_was_edited()
 
 void TestDatabasesPage::host_field_has_the_initial_focus()
 {
-    test::WizardDriver driver(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
+    test::WizardDriver driver(
+        createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
     QApplication::setActiveWindow(&driver.wizard());
     QVERIFY(driver.wizard().goToStep(u"databases"_s));
     QTRY_COMPARE(QApplication::focusWidget(), driver.find(u"mysqlHostEdit"_s));

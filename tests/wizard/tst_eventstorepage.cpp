@@ -220,8 +220,8 @@ void TestEventStorePage::missing_host_names_exclude_ip_addresses()
     plan.eventStore.zookeeperQuorum = {u"10.0.0.1"_s, u"zk1"_s};
     plan.eventStore.hbaseMaster = u"zk1:60000"_s;
     plan.eventStore.hdfs = u"hdfs://name:9000"_s;
-    QCOMPARE(missingHostNames(plan, false), QStringList({u"zk1"_s}));
-    QCOMPARE(missingHostNames(plan, true), QStringList({u"zk1"_s, u"name"_s}));
+    QCOMPARE(unlistedHadoopHostNames(plan, false), QStringList({u"zk1"_s}));
+    QCOMPARE(unlistedHadoopHostNames(plan, true), QStringList({u"zk1"_s, u"name"_s}));
 }
 
 void TestEventStorePage::paste_adds_and_updates_hosts()
@@ -261,7 +261,7 @@ void TestEventStorePage::hosts_text_is_parsed()
     QFETCH(const QString, text);
     QFETCH(const QStringList, hosts);
     QStringList found;
-    for (const HostEntry &host : hostsFromText(text))
+    for (const HostEntry &host : parseHostEntries(text))
         found.append(host.name + u'=' + host.address);
     QCOMPARE(found, hosts);
 }

@@ -30,7 +30,7 @@ class Walk {
 public:
     Walk()
     {
-        ConnectionTests::of(session).setTaskSource(
+        ConnectionTests::of(session).setTaskFactory(
             [](const ProbeInput &) { return QList<ProbeTask>(); });
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         plan.source = writeSamplePack(settings.path(u"pack"_s)).value_or(QString());

@@ -26,7 +26,7 @@ namespace {
 
 ClusterPlan planFor(const QString &product, const QString &source = {})
 {
-    ClusterPlan plan = startPlan(Pattern::FullyDistributed, true, product);
+    ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, true, product);
     plan.source = source;
     return plan;
 }

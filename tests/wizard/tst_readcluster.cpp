@@ -257,7 +257,7 @@ private slots:
 private:
     static ClusterPlan begun()
     {
-        return startPlan(Pattern::FullyDistributed, false, defaultProductId());
+        return createInitialPlan(Pattern::FullyDistributed, false, defaultProductId());
     }
 
     static void read(WizardDriver &driver, const QStringList &homes)

@@ -23,7 +23,7 @@ namespace {
 
 ClusterPlan begun(Pattern pattern, bool withSampleValues)
 {
-    return startPlan(pattern, withSampleValues, defaultProductId());
+    return createInitialPlan(pattern, withSampleValues, defaultProductId());
 }
 
 } // namespace
@@ -50,9 +50,9 @@ private slots:
             QVERIFY(node.ip.isEmpty());
             QVERIFY(node.roles != Roles());
         }
-        QVERIFY(isStartPlan(plan));
-        QVERIFY(!isSampleStartPlan(plan));
-        QVERIFY(isSampleStartPlan(begun(pattern, true)));
+        QVERIFY(isUneditedInitialPlan(plan));
+        QVERIFY(!isUneditedSamplePlan(plan));
+        QVERIFY(isUneditedSamplePlan(begun(pattern, true)));
     }
 
     void new_plan_uses_the_last_product()
@@ -107,7 +107,7 @@ private slots:
 
     void chosen_pack_is_kept_when_the_pattern_changes()
     {
-        ClusterPlan plan = startPlan(Pattern::FullyDistributed, false, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.1.0"_s);
         plan.source = u"/packs/wso2das-3.1.0.zip"_s;
         test::WizardDriver driver(plan);
         driver.click(u"minimum-haRadio"_s);
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(product->currentText(), u"API Manager Analytics"_s);
         // Its newest version, and the pattern that it has.
         QCOMPARE(driver.session().plan(),
-                 startPlan(Pattern::MinimumHa, false, u"wso2am-analytics-2.2.0"_s));
+                 createInitialPlan(Pattern::MinimumHa, false, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());
         version->setFocus();
         QTest::keyClick(version, Qt::Key_End);
@@ -163,7 +163,7 @@ private slots:
     {
         ClusterPlan plan = begun(Pattern::Custom, false);
         changeProduct(plan, u"wso2ei-6.3.0"_s);
-        QCOMPARE(plan, startPlan(Pattern::Custom, false, u"wso2ei-6.3.0"_s));
+        QCOMPARE(plan, createInitialPlan(Pattern::Custom, false, u"wso2ei-6.3.0"_s));
 
         plan = begun(Pattern::FullyDistributed, true);
         plan.nodes[0].ip = u"10.0.0.1"_s;

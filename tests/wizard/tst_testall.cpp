@@ -87,7 +87,7 @@ struct Page {
                                                        u"wso2das-3.0.0"_s))
         : driver(plan)
     {
-        tests().setTaskSource([tasks](const ProbeInput &) { return tasks; });
+        tests().setTaskFactory([tasks](const ProbeInput &) { return tasks; });
         driver.session().setSecrets(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
         for (const QString &step : driver.wizard().stepIds())

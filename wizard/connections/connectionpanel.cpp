@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxTargetRows = 12;
+constexpr qsizetype kMaxResultRows = 12;
 
 } // namespace
 
@@ -28,22 +28,22 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetu
     : QWidget(parent),
       m_tests(ConnectionTests::of(session)),
       m_setup(setup),
-      m_button(newButton({}, u"testConnectionButton"_s)),
-      m_status(new SecondaryLabel),
-      m_results(new ConnectionResults)
+      m_testButton(newButton({}, u"testConnectionButton"_s)),
+      m_statusLabel(new SecondaryLabel),
+      m_resultsView(new ConnectionResults)
 {
-    m_button->setToolTip(tr("Ctrl+T"));
-    m_status->setObjectName(u"testConnectionStatus"_s);
-    m_status->setScale(0.9);
-    m_results->setObjectName(u"testConnectionResults"_s);
+    m_testButton->setToolTip(tr("Ctrl+T"));
+    m_statusLabel->setObjectName(u"testConnectionStatus"_s);
+    m_statusLabel->setScale(0.9);
+    m_resultsView->setObjectName(u"testConnectionResults"_s);
     auto *layout = newLayout<QVBoxLayout>(this);
     auto *line = newLayout<QHBoxLayout>();
-    line->addWidget(m_button);
-    line->addWidget(m_status, 1);
+    line->addWidget(m_testButton);
+    line->addWidget(m_statusLabel, 1);
     layout->addLayout(line);
-    layout->addWidget(m_results);
-    connect(m_button, &QPushButton::clicked, this, &ConnectionPanel::startOrStop);
-    connect(m_results, &ConnectionResults::fixRequested, this, &ConnectionPanel::applyFix);
+    layout->addWidget(m_resultsView);
+    connect(m_testButton, &QPushButton::clicked, this, &ConnectionPanel::startOrStopTests);
+    connect(m_resultsView, &ConnectionResults::fixRequested, this, &ConnectionPanel::applyFix);
     connect(&m_tests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
     connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::refresh);
     refresh();
@@ -54,18 +54,18 @@ void ConnectionPanel::addTo(Form &form)
     form.addWidget(this);
     connect(this, &ConnectionPanel::started, &form, [this, &form] { form.scrollTo(this); });
     connect(this, &ConnectionPanel::ended, &form, [this, &form] {
-        const QWidget *focus = QApplication::focusWidget();
-        if (focus != nullptr && isAncestorOf(focus))
+        const QWidget *focusedWidget = QApplication::focusWidget();
+        if (focusedWidget != nullptr && isAncestorOf(focusedWidget))
             form.scrollTo(this);
     });
 }
 
 void ConnectionPanel::start()
 {
-    const ConnectionCounts currentCounts = counts();
-    if (currentCounts.targets == 0 || currentCounts.running > 0)
+    const ConnectionCounts testCounts = counts();
+    if (testCounts.targets == 0 || testCounts.running > 0)
         return;
-    m_note.clear();
+    m_statusNote.clear();
     const QStringList missingPasswordNames = m_tests.missingPasswords(m_setup.probes);
     m_needsPassword = !missingPasswordNames.isEmpty();
     if (m_needsPassword) {
@@ -79,12 +79,12 @@ void ConnectionPanel::start()
 
 void ConnectionPanel::showNote(const QString &note)
 {
-    m_note = note;
+    m_statusNote = note;
     refresh();
-    announce(*m_status, note);
+    announce(*m_statusLabel, note);
 }
 
-void ConnectionPanel::startOrStop()
+void ConnectionPanel::startOrStopTests()
 {
     if (counts().running > 0)
         m_tests.stop(m_setup.probes);
@@ -95,29 +95,29 @@ void ConnectionPanel::startOrStop()
 void ConnectionPanel::refresh()
 {
     const QList<ConnectionTest> tests = m_tests.tests(m_setup.probes);
-    const ConnectionCounts currentCounts = counts();
-    const bool isRunning = currentCounts.running > 0;
+    const ConnectionCounts testCounts = counts();
+    const bool isRunning = testCounts.running > 0;
     if (isRunning || m_tests.missingPasswords(m_setup.probes).isEmpty())
         m_needsPassword = false;
     if (isRunning)
-        m_note.clear();
-    m_button->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
-    m_button->setText(isRunning                          ? tr("Sto&p test")
-                      : currentCounts.testedAt.isValid() ? tr("Test aga&in")
-                                                         : tr("Test connect&ion"));
-    m_button->setEnabled(currentCounts.targets > 0);
-    m_status->setText(statusText(currentCounts));
-    m_status->setAccessibleName(m_status->text());
+        m_statusNote.clear();
+    m_testButton->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
+    m_testButton->setText(isRunning                              ? tr("Sto&p test")
+                          : testCounts.lastTestEndedAt.isValid() ? tr("Test aga&in")
+                                                                 : tr("Test connect&ion"));
+    m_testButton->setEnabled(testCounts.targets > 0);
+    m_statusLabel->setText(statusText(testCounts));
+    m_statusLabel->setAccessibleName(m_statusLabel->text());
     const QList<ConnectionRow> rows = m_setup.makeRows ? m_setup.makeRows(tests)
-                                      : m_setup.isGroupedByTarget
-                                          ? rowsPerTarget(tests, kMaxTargetRows)
+                                      : m_setup.isGroupedByServer
+                                          ? rowsPerTarget(tests, kMaxResultRows)
                                           : rowsPerCheck(tests);
-    m_results->setRows(rows);
-    m_results->setVisible(!rows.isEmpty());
-    const bool hasEnded = std::exchange(m_wasRunning, isRunning) && !isRunning;
-    if (!hasEnded)
+    m_resultsView->setRows(rows);
+    m_resultsView->setVisible(!rows.isEmpty());
+    const bool hasTestJustEnded = std::exchange(m_wasTestRunning, isRunning) && !isRunning;
+    if (!hasTestJustEnded)
         return;
-    announceTestResult(currentCounts);
+    announceTestResult(testCounts);
     emit ended();
 }
 
@@ -127,36 +127,37 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
         return tr("Nothing to test");
     if (m_needsPassword)
         return tr("Enter the password to test the connection.");
-    if (!m_note.isEmpty())
-        return m_note;
-    qsizetype done = 0;
-    qsizetype total = 0;
+    if (!m_statusNote.isEmpty())
+        return m_statusNote;
+    qsizetype finishedCount = 0;
+    qsizetype totalCount = 0;
     for (const ConnectionTest &test : m_tests.tests(m_setup.probes)) {
-        total += m_setup.isGroupedByTarget ? 1 : test.task.checks.size();
-        done += m_setup.isGroupedByTarget ? (test.state == TestState::Running ? 0 : 1)
-                                          : test.reports.size();
+        totalCount += m_setup.isGroupedByServer ? 1 : test.task.checks.size();
+        finishedCount += m_setup.isGroupedByServer ? (test.state == TestState::Running ? 0 : 1)
+                                                   : test.reports.size();
     }
-    const QString text = progressText(counts, done, total, m_setup.noChangesNote);
+    const QString text =
+        progressText(counts, finishedCount, totalCount, m_setup.nothingChangedMessage);
     return text.isEmpty() ? tr("Not tested") : text;
 }
 
 void ConnectionPanel::announceTestResult(const ConnectionCounts &counts)
 {
-    const QString result = counts.failed > 0    ? failedTestsText(counts.failed)
-                           : counts.warned > 0  ? tr("Passed with warnings.")
-                           : counts.stopped > 0 ? tr("Some tests were skipped.")
-                                                : tr("All tests passed.");
-    m_status->setAccessibleName(m_status->text() + u' ' + result);
-    announce(*m_status, m_status->accessibleName());
+    const QString resultText = counts.failed > 0    ? failedTestsText(counts.failed)
+                               : counts.warned > 0  ? tr("Passed with warnings.")
+                               : counts.stopped > 0 ? tr("Some tests were skipped.")
+                                                    : tr("All tests passed.");
+    m_statusLabel->setAccessibleName(m_statusLabel->text() + u' ' + resultText);
+    announce(*m_statusLabel, m_statusLabel->accessibleName());
 }
 
 void ConnectionPanel::applyFix(const ConnectionRow &row)
 {
     if (!row.databases.isEmpty()) {
         emit createDatabasesRequested(row.databases);
-    } else if (!row.setting.isEmpty()) {
-        QApplication::clipboard()->setText(row.setting);
-        showNote(tr("Copied: %1").arg(row.setting));
+    } else if (!row.settingToCopy.isEmpty()) {
+        QApplication::clipboard()->setText(row.settingToCopy);
+        showNote(tr("Copied: %1").arg(row.settingToCopy));
     }
 }
 

@@ -19,9 +19,9 @@ struct ConnectionPanelSetup {
     QStringList probes;
     /// If true, the results and the progress are shown per tested server. If false, they are shown
     /// per check, which is one step in the test of a server.
-    bool isGroupedByTarget = false;
+    bool isGroupedByServer = false;
     /// The sentence that ends the status line after a test, such as "Nothing was changed."
-    QString noChangesNote;
+    QString nothingChangedMessage;
     /// An optional function that builds the result rows instead of the default layout.
     std::function<QList<ConnectionRow>(const QList<ConnectionTest> &)> makeRows = {};
 };
@@ -43,7 +43,7 @@ public:
     /// Shows `note` in the status line until the next test starts.
     void showNote(const QString &note);
     ConnectionCounts counts() const { return m_tests.counts(m_setup.probes); }
-    QPushButton *button() const { return m_button; }
+    QPushButton *button() const { return m_testButton; }
 
 signals:
     void started();
@@ -55,7 +55,7 @@ signals:
     void createDatabasesRequested(const QStringList &databases);
 
 private:
-    void startOrStop();
+    void startOrStopTests();
     void refresh();
     QString statusText(const ConnectionCounts &counts) const;
     void announceTestResult(const ConnectionCounts &counts);
@@ -63,12 +63,12 @@ private:
 
     ConnectionTests &m_tests;
     ConnectionPanelSetup m_setup;
-    QPushButton *m_button;
-    SecondaryLabel *m_status;
-    ConnectionResults *m_results;
-    QString m_note; ///< A temporary message that replaces the test status; see showNote().
+    QPushButton *m_testButton;
+    SecondaryLabel *m_statusLabel;
+    ConnectionResults *m_resultsView;
+    QString m_statusNote; ///< A temporary message that replaces the test status; see showNote().
     bool m_needsPassword = false;
-    bool m_wasRunning = false;
+    bool m_wasTestRunning = false;
 };
 
 } // namespace das

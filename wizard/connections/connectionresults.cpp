@@ -37,51 +37,53 @@ void ConnectionResults::setRows(const QList<ConnectionRow> &rows)
 {
     if (rows == m_rows)
         return;
-    while (m_widgets.size() > rows.size())
+    while (m_rowWidgets.size() > rows.size())
         removeRow();
-    while (m_widgets.size() < rows.size())
+    while (m_rowWidgets.size() < rows.size())
         addRow();
     m_rows = rows;
     for (qsizetype i = 0; i < rows.size(); ++i)
-        showRow(m_widgets[i], rows[i]);
+        showRow(m_rowWidgets[i], rows[i]);
     updateGeometry();
 }
 
 void ConnectionResults::addRow()
 {
     const Grid grid(this);
-    const auto gridRow = static_cast<int>(m_widgets.size()) * kGridRowsPerResult;
+    const auto gridRow = static_cast<int>(m_rowWidgets.size()) * kGridRowsPerResult;
     RowWidgets row{new QWidget,        new StateIcon,   new SecondaryLabel, new SecondaryLabel,
                    new SecondaryLabel, new QPushButton, new SecondaryLabel};
-    const int gap = grid.lines(1.0 / 6);
+    const int verticalMargin = grid.lines(1.0 / 6);
     auto *iconLayout = new QVBoxLayout(row.iconContainer);
-    iconLayout->setContentsMargins(0, gap, 0, gap);
+    iconLayout->setContentsMargins(0, verticalMargin, 0, verticalMargin);
     iconLayout->addWidget(row.icon);
     row.title->setFont(scaledFont(font(), 1, QFont::DemiBold));
-    row.title->setContentsMargins(directionalMargins(0, gap, grid.lines(1), gap));
+    row.title->setContentsMargins(
+        directionalMargins(0, verticalMargin, grid.lines(1), verticalMargin));
     for (SecondaryLabel *line : {row.title, row.duration})
         line->setWordWrap(false);
-    row.text->setContentsMargins(0, gap, 0, gap);
-    row.hint->setContentsMargins(0, 0, 0, gap);
+    row.text->setContentsMargins(0, verticalMargin, 0, verticalMargin);
+    row.hint->setContentsMargins(0, 0, 0, verticalMargin);
     row.duration->setFont(scaledFont(font(), 0.9));
-    row.duration->setContentsMargins(directionalMargins(grid.lines(1.0 / 2), gap, 0, gap));
+    row.duration->setContentsMargins(
+        directionalMargins(grid.lines(1.0 / 2), verticalMargin, 0, verticalMargin));
     row.fixButton->setAutoDefault(false);
-    row.fixButton->setObjectName(u"connectionFix%1"_s.arg(m_widgets.size()));
+    row.fixButton->setObjectName(u"connectionFix%1"_s.arg(m_rowWidgets.size()));
     m_grid->addWidget(row.iconContainer, gridRow, IconColumn, Qt::AlignTop);
     m_grid->addWidget(row.title, gridRow, TitleColumn, Qt::AlignTop);
     m_grid->addWidget(row.text, gridRow, TextColumn, Qt::AlignTop);
     m_grid->addWidget(row.hint, gridRow + 1, TextColumn, Qt::AlignTop);
     m_grid->addWidget(row.fixButton, gridRow, FixColumn, kGridRowsPerResult, 1, Qt::AlignVCenter);
     m_grid->addWidget(row.duration, gridRow, DurationColumn, Qt::AlignTop | Qt::AlignTrailing);
-    const qsizetype index = m_widgets.size();
+    const qsizetype index = m_rowWidgets.size();
     connect(row.fixButton, &QPushButton::clicked, this,
             [this, index] { emit fixRequested(m_rows.value(index)); });
-    m_widgets.append(row);
+    m_rowWidgets.append(row);
 }
 
 void ConnectionResults::removeRow()
 {
-    const RowWidgets row = m_widgets.takeLast();
+    const RowWidgets row = m_rowWidgets.takeLast();
     const QList<QWidget *> widgets{row.iconContainer, row.title,     row.text,
                                    row.hint,          row.fixButton, row.duration};
     for (QWidget *widget : widgets) {

@@ -41,7 +41,7 @@ private:
     static void showRow(const RowWidgets &widgets, const ConnectionRow &row);
 
     QGridLayout *m_grid;
-    QList<RowWidgets> m_widgets;
+    QList<RowWidgets> m_rowWidgets;
     QList<ConnectionRow> m_rows;
 };
 

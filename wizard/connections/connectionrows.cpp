@@ -38,18 +38,18 @@ void setStatus(ConnectionRow &row, ProbeStatus status)
 
 /// Fills in the row of a connection check that has no result yet, because the check is running, is
 /// waiting or was stopped.
-void setPending(ConnectionRow &row, TestState state, bool isCurrentCheck)
+void setPendingStatus(ConnectionRow &row, TestState state, bool isCheckInProgress)
 {
     if (state != TestState::Running) {
         row.text = Text::tr("not tested: stopped");
         return setStatus(row, ProbeStatus::Skipped);
     }
-    row.icon = isCurrentCheck ? u"running"_s : u"todo"_s;
-    row.text = isCurrentCheck ? Text::tr("testing") : Text::tr("waiting");
+    row.icon = isCheckInProgress ? u"running"_s : u"todo"_s;
+    row.text = isCheckInProgress ? Text::tr("testing") : Text::tr("waiting");
     row.statusText = row.text;
 }
 
-void setFixButton(ConnectionRow &row, const ProbeReport &report)
+void setFixFromReport(ConnectionRow &row, const ProbeReport &report)
 {
     if (row.isOutdated || report.status == ProbeStatus::Passed)
         return;
@@ -67,7 +67,7 @@ void setFixButton(ConnectionRow &row, const ProbeReport &report)
             Text::tr("Create %n databases...", nullptr, static_cast<int>(row.databases.size()));
     } else if (advisedMaxConnections > 0) {
         row.fixLabel = Text::tr("Copy setting");
-        row.setting = u"max_connections = %1"_s.arg(advisedMaxConnections);
+        row.settingToCopy = u"max_connections = %1"_s.arg(advisedMaxConnections);
     }
 }
 
@@ -80,19 +80,19 @@ ConnectionRow rowForReport(const ProbeReport &report, bool isOutdated)
     row.duration =
         report.status == ProbeStatus::Skipped ? QString() : durationText(report.duration);
     setStatus(row, report.status);
-    setFixButton(row, report);
+    setFixFromReport(row, report);
     return row;
 }
 
 std::chrono::milliseconds totalCheckDuration(const ConnectionTest &test)
 {
-    std::chrono::milliseconds time{};
+    std::chrono::milliseconds totalDuration{};
     for (const ProbeReport &report : test.reports)
-        time += report.duration;
-    return time;
+        totalDuration += report.duration;
+    return totalDuration;
 }
 
-QString allCheckResults(const ConnectionTest &test)
+QString checkResultsToolTip(const ConnectionTest &test)
 {
     QStringList lines;
     for (const ProbeReport &report : test.reports)
@@ -101,7 +101,7 @@ QString allCheckResults(const ConnectionTest &test)
 }
 
 /// Prefixes `summary` with the name of the tested server, unless `summary` already contains it.
-QString prefixWithTarget(const ConnectionTest &test, const QString &summary)
+QString prefixWithServerName(const ConnectionTest &test, const QString &summary)
 {
     if (summary.isEmpty() || summary.contains(test.task.target))
         return summary.isEmpty() ? test.task.target : summary;
@@ -112,7 +112,7 @@ QString prefixWithTarget(const ConnectionTest &test, const QString &summary)
 ConnectionRow overviewRowForTarget(const ConnectionTest &test)
 {
     ConnectionRow row{.title = probeTitle(test.task.probe),
-                      .toolTip = allCheckResults(test),
+                      .toolTip = checkResultsToolTip(test),
                       .isOutdated = test.isStale};
     QStringList summaries;
     for (const ProbeReport &report : test.reports) {
@@ -120,14 +120,14 @@ ConnectionRow overviewRowForTarget(const ConnectionTest &test)
             summaries.append(report.summary);
     }
     if (test.state != TestState::Done) {
-        setPending(row, test.state, true);
+        setPendingStatus(row, test.state, true);
         row.text = test.task.target + u", "_s + row.text;
         return row;
     }
     setStatus(row, worstStatus(test.reports));
     if (summaries.isEmpty() && !test.reports.isEmpty())
         summaries.append(test.reports.first().summary);
-    row.text = prefixWithTarget(test, summaries.join("; "_L1));
+    row.text = prefixWithServerName(test, summaries.join("; "_L1));
     row.duration = durationText(totalCheckDuration(test));
     return row;
 }
@@ -140,22 +140,22 @@ QList<ConnectionRow> rowsForTarget(const ConnectionTest &test)
             continue;
         ConnectionRow row = rowForReport(report, test.isStale);
         row.title = probeTitle(report.probe);
-        row.text = prefixWithTarget(test, report.summary);
-        row.toolTip = allCheckResults(test);
+        row.text = prefixWithServerName(test, report.summary);
+        row.toolTip = checkResultsToolTip(test);
         rows.append(row);
     }
     return rows.isEmpty() ? QList<ConnectionRow>{overviewRowForTarget(test)} : rows;
 }
 
 /// Returns a summary row, such as "188 passed", that has the text `text` and the status of
-/// `sampleRow`.
-ConnectionRow summaryRow(const ConnectionRow &sampleRow, const QString &text)
+/// `rowWithStatus`.
+ConnectionRow summaryRow(const ConnectionRow &rowWithStatus, const QString &text)
 {
-    return {.icon = sampleRow.icon,
-            .statusText = sampleRow.statusText,
-            .title = sampleRow.title,
+    return {.icon = rowWithStatus.icon,
+            .statusText = rowWithStatus.statusText,
+            .title = rowWithStatus.title,
             .text = text,
-            .isOutdated = sampleRow.isOutdated};
+            .isOutdated = rowWithStatus.isOutdated};
 }
 
 bool isWithoutProblem(const ConnectionRow &row)
@@ -187,13 +187,13 @@ QList<ConnectionRow> limitRows(QList<ConnectionRow> rows, qsizetype maxRows)
     const qsizetype problemCount =
         std::distance(rows.begin(), std::ranges::find_if(rows, isWithoutProblem));
     const QList<ConnectionRow> summaries = summarizeByStatus(rows.sliced(problemCount));
-    const qsizetype availableRows = maxRows - summaries.size();
-    const qsizetype shownCount =
-        problemCount <= availableRows ? problemCount : std::max<qsizetype>(1, availableRows - 1);
-    QList<ConnectionRow> shownRows = rows.first(shownCount);
-    if (shownCount < problemCount)
-        shownRows.append(
-            summaryRow(rows[shownCount], Text::tr("%1 similar").arg(problemCount - shownCount)));
+    const qsizetype maxProblemRows = maxRows - summaries.size();
+    const qsizetype shownProblemCount =
+        problemCount <= maxProblemRows ? problemCount : std::max<qsizetype>(1, maxProblemRows - 1);
+    QList<ConnectionRow> shownRows = rows.first(shownProblemCount);
+    if (shownProblemCount < problemCount)
+        shownRows.append(summaryRow(rows[shownProblemCount],
+                                    Text::tr("%1 similar").arg(problemCount - shownProblemCount)));
     return shownRows + summaries;
 }
 
@@ -205,7 +205,7 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests)
     for (const ConnectionTest &test : tests) {
         if (test.state == TestState::Untested)
             continue;
-        bool isCurrentCheck = true;
+        bool isCheckInProgress = true;
         for (const ProbeCheck &check : test.task.checks) {
             const auto report = std::ranges::find(test.reports, check.id, &ProbeReport::check);
             if (report != test.reports.end()) {
@@ -214,7 +214,7 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests)
             }
             ConnectionRow row{.title = check.title,
                               .isOutdated = test.isStale && test.state != TestState::Running};
-            setPending(row, test.state, std::exchange(isCurrentCheck, false));
+            setPendingStatus(row, test.state, std::exchange(isCheckInProgress, false));
             rows.append(row);
         }
     }
@@ -231,25 +231,25 @@ QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype
     return limitRows(rows, maxRows);
 }
 
-QString durationText(std::chrono::milliseconds time)
+QString durationText(std::chrono::milliseconds elapsedTime)
 {
-    constexpr int kSecond = 1000;
-    if (time.count() < kSecond)
-        return Text::tr("%1 ms").arg(time.count());
-    const double seconds = static_cast<double>(time.count()) / kSecond;
+    constexpr int kMillisecondsPerSecond = 1000;
+    if (elapsedTime.count() < kMillisecondsPerSecond)
+        return Text::tr("%1 ms").arg(elapsedTime.count());
+    const double seconds = static_cast<double>(elapsedTime.count()) / kMillisecondsPerSecond;
     return Text::tr("%1 s").arg(QLocale().toString(seconds, 'f', 1));
 }
 
 QString probeTitle(const QString &probe)
 {
     const QList<Probe> &allProbes = probeCatalog();
-    const auto found = std::ranges::find(allProbes, probe, &Probe::name);
-    return found == allProbes.end() ? probe : found->title;
+    const auto matchingProbe = std::ranges::find(allProbes, probe, &Probe::name);
+    return matchingProbe == allProbes.end() ? probe : matchingProbe->title;
 }
 
-QStringList stringListFromReport(const ProbeReport &report, const QString &factKey)
+QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)
 {
-    return report.facts.value(factKey).toVariant().toStringList();
+    return report.facts.value(reportKey).toVariant().toStringList();
 }
 
 } // namespace das

@@ -18,7 +18,7 @@ struct ConnectionRow {
     QStringList databases = {}; ///< The databases that the fix button creates.
     /// The database server setting that the row's "Copy setting" button copies to the clipboard,
     /// such as "max_connections = 300".
-    QString setting = {};
+    QString settingToCopy = {};
     bool isOutdated = false; ///< Whether the tested settings have changed since the test.
 
     bool operator==(const ConnectionRow &) const = default;
@@ -36,11 +36,11 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests);
 QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype maxRows);
 
 /// Formats a duration for display, such as "38 ms" or "3.0 s".
-QString durationText(std::chrono::milliseconds time);
+QString durationText(std::chrono::milliseconds elapsedTime);
 
-/// Returns the string list that the test report recorded under `factKey`, such as the database
+/// Returns the string list that the test report recorded under `reportKey`, such as the database
 /// names under "missing". Returns an empty list if there is no such entry.
-QStringList stringListFromReport(const ProbeReport &report, const QString &factKey);
+QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey);
 
 /// Returns the display name of a kind of connection test: "HBase" for "hbase". Returns `probe`
 /// itself if the name is unknown.

@@ -8,10 +8,10 @@
 
 namespace das {
 
-QString passwordTitles(const ClusterPlan &plan, const QStringList &names)
+QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames)
 {
     QStringList titles;
-    for (const QString &name : names) {
+    for (const QString &name : passwordNames) {
         const auto usesPassword = [&](const DatabaseConnection &connection) {
             return passwordName(plan, connection) == name;
         };
@@ -29,7 +29,7 @@ QString failedTestsText(int count)
     return Text::tr("%n connections failed", nullptr, count);
 }
 
-StepStatus withFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
+StepStatus statusWithFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
 {
     if (pageStatus.state != StepState::Complete && pageStatus.state != StepState::NotVisited)
         return pageStatus;
@@ -42,27 +42,30 @@ StepStatus withFailedTests(const StepStatus &pageStatus, const ConnectionCounts 
     return status;
 }
 
-StepStatus withPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
+StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
 {
     const StepStatus untestedStatus{
-        Text::tr("%n connections not tested", nullptr, counts.notPassed), StepState::NotVisited};
-    return withFailedTests(counts.notPassed > 0 ? untestedStatus : pageStatus, counts);
+        Text::tr("%n connections not tested", nullptr, counts.notPassedCount),
+        StepState::NotVisited};
+    return statusWithFailedTests(counts.notPassedCount > 0 ? untestedStatus : pageStatus, counts);
 }
 
-QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype total,
-                     const QString &noChangesNote)
+QString progressText(const ConnectionCounts &counts, qsizetype finishedCount, qsizetype totalCount,
+                     const QString &nothingChangedMessage)
 {
     if (counts.running > 0)
-        return Text::tr("Testing %1 of %2. You can keep working.").arg(done).arg(total);
-    if (!counts.testedAt.isValid())
+        return Text::tr("Testing %1 of %2. You can keep working.")
+            .arg(finishedCount)
+            .arg(totalCount);
+    if (!counts.lastTestEndedAt.isValid())
         return {};
-    const QString time = QLocale().toString(counts.testedAt.time(), u"HH:mm"_s);
+    const QString time = QLocale().toString(counts.lastTestEndedAt.time(), u"HH:mm"_s);
     if (counts.isStale)
         return Text::tr("Changed since the test at %1").arg(time);
     if (counts.stopped > 0)
-        return Text::tr("Stopped at %1. %2").arg(time, noChangesNote);
+        return Text::tr("Stopped at %1. %2").arg(time, nothingChangedMessage);
     return Text::tr("Tested at %1 in %2. %3")
-        .arg(time, durationText(counts.duration), noChangesNote);
+        .arg(time, durationText(counts.duration), nothingChangedMessage);
 }
 
 } // namespace das

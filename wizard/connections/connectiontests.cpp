@@ -29,10 +29,10 @@ void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isSt
         ++counts.stopped;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // The "hosts" test only resolves host names and opens no connection. It therefore counts as not
-    // passed only if it failed, and not if it has yet to run.
+    // The "hosts" test only resolves host names, so it is not counted as an untested connection.
+    // It counts only if it has failed.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
-        ++counts.notPassed;
+        ++counts.notPassedCount;
     if (worstReportStatus == ProbeStatus::Failed)
         ++counts.failed;
     else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
@@ -49,13 +49,13 @@ bool ConnectionTest::hasPassed() const
     return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
 }
 
-bool ConnectionTests::Run::isRunning() const
+bool ConnectionTests::ProbeTestRun::isRunning() const
 {
     return std::ranges::any_of(
         tests, [](const ConnectionTest &test) { return test.state == TestState::Running; });
 }
 
-void ConnectionTests::Run::cancel()
+void ConnectionTests::ProbeTestRun::cancel()
 {
     for (const auto &watcher : watchers)
         watcher->future().cancel();
@@ -72,7 +72,7 @@ ConnectionTests &ConnectionTests::of(PlanSession &session)
 ConnectionTests::ConnectionTests(PlanSession &session)
     : QObject(&session),
       m_session(session),
-      m_taskSource([](const ProbeInput &input) { return probeTasks(input); })
+      m_taskFactory([](const ProbeInput &input) { return probeTasks(input); })
 {
     m_changedSignalTimer.setSingleShot(true);
     m_changedSignalTimer.setInterval(kChangedSignalInterval);
@@ -80,7 +80,7 @@ ConnectionTests::ConnectionTests(PlanSession &session)
     m_taskRebuildTimer.setSingleShot(true);
     m_taskRebuildTimer.setInterval(kTaskRebuildDelay);
     const auto refreshTasks = [this] {
-        invalidateTasks();
+        invalidateTestCache();
         emit changed();
     };
     connect(&m_taskRebuildTimer, &QTimer::timeout, this, refreshTasks);
@@ -89,9 +89,9 @@ ConnectionTests::ConnectionTests(PlanSession &session)
     connect(&session, &PlanSession::secretsChanged, this, refreshTasks);
 }
 
-void ConnectionTests::setTaskSource(const TaskSource &source)
+void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
 {
-    m_taskSource = source;
+    m_taskFactory = factory;
     discardAllRuns();
     emit changed();
 }
@@ -99,7 +99,7 @@ void ConnectionTests::setTaskSource(const TaskSource &source)
 QList<ConnectionTest> ConnectionTests::tests(const QStringList &probes) const
 {
     QList<ConnectionTest> allTests;
-    for (const QString &probe : selectedProbes(probes)) {
+    for (const QString &probe : probesWithTargets(probes)) {
         const bool isStale = isOutdated(probe);
         for (ConnectionTest test : latestTests(probe)) {
             test.isStale = isStale;
@@ -112,17 +112,17 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probes) const
 ConnectionCounts ConnectionTests::counts(const QStringList &probes) const
 {
     ConnectionCounts counts;
-    for (const QString &probe : selectedProbes(probes)) {
+    for (const QString &probe : probesWithTargets(probes)) {
         const bool isStale = isOutdated(probe);
         const QList<ConnectionTest> latestResults = latestTests(probe);
         for (const ConnectionTest &test : latestResults)
             addToCounts(counts, test, isStale);
-        const auto run = m_runs.find(probe);
-        if (run == m_runs.end() || !run->second.endedAt.isValid())
+        const auto run = m_latestRunByProbe.find(probe);
+        if (run == m_latestRunByProbe.end() || !run->second.endedAt.isValid())
             continue;
         counts.duration = std::max(counts.duration, run->second.duration);
-        if (!counts.testedAt.isValid() || counts.testedAt < run->second.endedAt)
-            counts.testedAt = run->second.endedAt;
+        if (!counts.lastTestEndedAt.isValid() || counts.lastTestEndedAt < run->second.endedAt)
+            counts.lastTestEndedAt = run->second.endedAt;
     }
     return counts;
 }
@@ -145,21 +145,21 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probes) const
 
 QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
 {
-    QStringList missing;
-    for (const QString &probe : selectedProbes(probes)) {
+    QStringList passwordNames;
+    for (const QString &probe : probesWithTargets(probes)) {
         if (const QString key = missingPassword(probe, input()); !key.isEmpty())
-            missing.append(key);
+            passwordNames.append(key);
     }
-    return missing;
+    return passwordNames;
 }
 
 void ConnectionTests::start(const QStringList &probes)
 {
-    // Recreate the test tasks, because a task may still hold state from its previous run.
-    invalidateTasks();
-    for (const QString &probe : selectedProbes(probes)) {
-        const auto run = m_runs.find(probe);
-        const bool isAlreadyRunning = run != m_runs.end() && run->second.isRunning() &&
+    // Rebuild the list of tests, so that the new run does not reuse state from the previous run.
+    invalidateTestCache();
+    for (const QString &probe : probesWithTargets(probes)) {
+        const auto run = m_latestRunByProbe.find(probe);
+        const bool isAlreadyRunning = run != m_latestRunByProbe.end() && run->second.isRunning() &&
                                       run->second.scope == probeScope(probe, input());
         if (!isAlreadyRunning && missingPassword(probe, input()).isEmpty())
             startProbe(probe);
@@ -169,11 +169,11 @@ void ConnectionTests::start(const QStringList &probes)
 
 void ConnectionTests::stop(const QStringList &probes)
 {
-    for (const QString &probe : selectedProbes(probes)) {
-        const auto found = m_runs.find(probe);
-        if (found == m_runs.end())
+    for (const QString &probe : probesWithTargets(probes)) {
+        const auto found = m_latestRunByProbe.find(probe);
+        if (found == m_latestRunByProbe.end())
             continue;
-        Run &run = found->second;
+        ProbeTestRun &run = found->second;
         run.cancel();
         for (qsizetype i = 0; i < run.tests.size(); ++i)
             endTest(probe, i, TestState::Stopped);
@@ -181,18 +181,18 @@ void ConnectionTests::stop(const QStringList &probes)
     emit changed();
 }
 
-void ConnectionTests::invalidateTasks()
+void ConnectionTests::invalidateTestCache()
 {
     m_taskRebuildTimer.stop();
-    m_tasksAreCurrent = false;
+    m_isTestCacheValid = false;
 }
 
 void ConnectionTests::discardAllRuns()
 {
-    for (auto &[probe, run] : m_runs)
+    for (auto &[probe, run] : m_latestRunByProbe)
         run.cancel();
-    m_runs.clear();
-    invalidateTasks();
+    m_latestRunByProbe.clear();
+    invalidateTestCache();
 }
 
 ProbeInput ConnectionTests::input() const
@@ -200,41 +200,41 @@ ProbeInput ConnectionTests::input() const
     return {m_session.plan(), m_session.profile(), m_session.secrets()};
 }
 
-const QMap<QString, QList<ConnectionTest>> &ConnectionTests::untestedTargets() const
+const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByProbe() const
 {
-    if (!m_tasksAreCurrent) {
-        m_untestedTargets.clear();
-        m_probeOrder.clear();
-        for (const ProbeTask &task : m_taskSource(input())) {
-            if (!m_probeOrder.contains(task.probe))
-                m_probeOrder.append(task.probe);
-            m_untestedTargets[task.probe].append({task, TestState::Untested, false, {}});
+    if (!m_isTestCacheValid) {
+        m_testCacheByProbe.clear();
+        m_orderedProbeNames.clear();
+        for (const ProbeTask &task : m_taskFactory(input())) {
+            if (!m_orderedProbeNames.contains(task.probe))
+                m_orderedProbeNames.append(task.probe);
+            m_testCacheByProbe[task.probe].append({task, TestState::Untested, false, {}});
         }
-        m_tasksAreCurrent = true;
+        m_isTestCacheValid = true;
     }
-    return m_untestedTargets;
+    return m_testCacheByProbe;
 }
 
 QList<ConnectionTest> ConnectionTests::latestTests(const QString &probe) const
 {
-    const auto run = m_runs.find(probe);
-    return run == m_runs.end() ? untestedTargets().value(probe) : run->second.tests;
+    const auto run = m_latestRunByProbe.find(probe);
+    return run == m_latestRunByProbe.end() ? cachedTestsByProbe().value(probe) : run->second.tests;
 }
 
 /// Returns whether the plan settings that the connection test `probe` uses have changed since that
 /// test last ran.
 bool ConnectionTests::isOutdated(const QString &probe) const
 {
-    const auto run = m_runs.find(probe);
-    return run != m_runs.end() && run->second.scope != probeScope(probe, input());
+    const auto run = m_latestRunByProbe.find(probe);
+    return run != m_latestRunByProbe.end() && run->second.scope != probeScope(probe, input());
 }
 
 /// Returns those connection tests in `probes` for which the plan has a server or host name to test.
 /// An empty list stands for all connection tests.
-QStringList ConnectionTests::selectedProbes(const QStringList &probes) const
+QStringList ConnectionTests::probesWithTargets(const QStringList &probes) const
 {
-    untestedTargets();
-    QStringList names = m_probeOrder;
+    cachedTestsByProbe();
+    QStringList names = m_orderedProbeNames;
     if (!probes.isEmpty())
         names.removeIf([&probes](const QString &name) { return !probes.contains(name); });
     return names;
@@ -242,12 +242,12 @@ QStringList ConnectionTests::selectedProbes(const QStringList &probes) const
 
 void ConnectionTests::startProbe(const QString &probe)
 {
-    Run &run = m_runs[probe];
+    ProbeTestRun &run = m_latestRunByProbe[probe];
     run.cancel();
     run = {};
     run.scope = probeScope(probe, input());
     run.elapsedTimer.start();
-    run.tests = untestedTargets().value(probe);
+    run.tests = cachedTestsByProbe().value(probe);
     for (ConnectionTest &test : run.tests)
         test.state = TestState::Running;
     for (qsizetype i = 0; i < run.tests.size(); ++i)
@@ -257,12 +257,12 @@ void ConnectionTests::startProbe(const QString &probe)
 void ConnectionTests::watchTest(const QString &probe, qsizetype index,
                                 const QFuture<ProbeReport> &future)
 {
-    Run &run = m_runs[probe];
+    ProbeTestRun &run = m_latestRunByProbe[probe];
     run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
     QFutureWatcher<ProbeReport> *watcher = run.watchers.back().get();
     connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
             [this, watcher, probe, index](int result) {
-                m_runs[probe].tests[index].reports.append(watcher->resultAt(result));
+                m_latestRunByProbe[probe].tests[index].reports.append(watcher->resultAt(result));
                 scheduleChangedSignal();
             });
     connect(watcher, &QFutureWatcherBase::finished, this, [this, probe, index] {
@@ -282,7 +282,7 @@ void ConnectionTests::scheduleChangedSignal()
 
 void ConnectionTests::endTest(const QString &probe, qsizetype index, TestState state)
 {
-    Run &run = m_runs[probe];
+    ProbeTestRun &run = m_latestRunByProbe[probe];
     if (run.tests[index].state != TestState::Running)
         return;
     run.tests[index].state = state;

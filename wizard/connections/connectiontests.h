@@ -43,7 +43,7 @@ struct ConnectionCounts {
     int targets = 0;
     /// The number of servers whose test has not run, is running, failed, was stopped or is out of
     /// date. A host name lookup counts only if it failed.
-    int notPassed = 0;
+    int notPassedCount = 0;
     /// The number of servers whose latest test failed, even if the settings have changed since.
     int failed = 0;
     /// The number of servers whose test passed with warnings.
@@ -52,7 +52,8 @@ struct ConnectionCounts {
     int stopped = 0;
     /// Whether the settings of any server have changed since that server was tested.
     bool isStale = false;
-    QDateTime testedAt; ///< The time when the latest test ended; invalid if no test has ended.
+    QDateTime
+        lastTestEndedAt; ///< The time when the latest test ended; invalid if no test has ended.
     std::chrono::milliseconds duration{}; ///< The duration of the longest test.
 };
 
@@ -64,22 +65,22 @@ class ConnectionTests : public QObject {
     Q_OBJECT
 
 public:
-    using TaskSource = std::function<QList<ProbeTask>(const ProbeInput &)>;
+    using ProbeTaskFactory = std::function<QList<ProbeTask>(const ProbeInput &)>;
 
     /// Returns the instance for `session`, creating it on first use. The session owns the instance.
     static ConnectionTests &of(PlanSession &session);
     /// Replaces the function that lists the connection tests to run, and discards all results. Unit
     /// tests use it to supply fake connection tests.
-    void setTaskSource(const TaskSource &source);
+    void setTaskFactory(const ProbeTaskFactory &factory);
 
     /// Returns each server or host name that the plan needs tested, with its latest results.
     ///
-    /// While the user is typing, the list may lag behind the plan. If the latest test of a probe is
-    /// stale, the list still contains the targets of that test.
+    /// The list is not rebuilt while the user is typing. After the settings have changed, it still
+    /// contains the servers that were tested last, until the test runs again.
     QList<ConnectionTest> tests(const QStringList &probes = {}) const;
     ConnectionCounts counts(const QStringList &probes = {}) const;
-    /// Returns the test results that are still valid for the current settings. An unfinished test
-    /// contributes only its warnings and failures, because it may still fail.
+    /// Returns the test results that are still valid for the current settings. The passed checks of
+    /// an unfinished test are left out, so that the test does not appear to have passed.
     QList<ProbeReport> reports(const QStringList &probes = {}) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
     /// start() skips the connection tests that need them.
@@ -98,7 +99,7 @@ signals:
 
 private:
     /// The latest run of one kind of connection test, such as "hbase", against all of its servers.
-    struct Run {
+    struct ProbeTestRun {
         ProbeScope scope;
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
@@ -111,30 +112,30 @@ private:
     };
 
     explicit ConnectionTests(PlanSession &session);
-    void invalidateTasks();
+    void invalidateTestCache();
     void discardAllRuns();
     ProbeInput input() const;
-    const QMap<QString, QList<ConnectionTest>> &untestedTargets() const;
+    const QMap<QString, QList<ConnectionTest>> &cachedTestsByProbe() const;
     QList<ConnectionTest> latestTests(const QString &probe) const;
     bool isOutdated(const QString &probe) const;
-    QStringList selectedProbes(const QStringList &probes) const;
+    QStringList probesWithTargets(const QStringList &probes) const;
     void startProbe(const QString &probe);
     void watchTest(const QString &probe, qsizetype index, const QFuture<ProbeReport> &future);
     void scheduleChangedSignal();
     void endTest(const QString &probe, qsizetype index, TestState state);
 
     PlanSession &m_session;
-    TaskSource m_taskSource;
+    ProbeTaskFactory m_taskFactory;
     /// Caches the servers to test, without results, keyed by the kind of test, such as "hbase". The
     /// cache is rebuilt when the user pauses typing.
-    mutable QMap<QString, QList<ConnectionTest>> m_untestedTargets;
-    /// The keys of m_untestedTargets, such as "hbase", in the order in which the tests are listed.
-    mutable QStringList m_probeOrder;
-    mutable bool m_tasksAreCurrent = false;
+    mutable QMap<QString, QList<ConnectionTest>> m_testCacheByProbe;
+    /// The keys of m_testCacheByProbe, such as "hbase", in the order in which the tests are listed.
+    mutable QStringList m_orderedProbeNames;
+    mutable bool m_isTestCacheValid = false;
     QTimer m_changedSignalTimer;
     QTimer m_taskRebuildTimer;
     ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
-    std::map<QString, Run> m_runs;
+    std::map<QString, ProbeTestRun> m_latestRunByProbe;
 };
 
 } // namespace das

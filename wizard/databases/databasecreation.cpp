@@ -10,29 +10,30 @@ namespace das {
 DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_creator([](const ProbeInput &input, const CancelCheck &isCancelled) {
+      m_createDatabases([](const ProbeInput &input, const CancelCheck &isCancelled) {
           return createMissingDatabases(input, kProbeBudget, isCancelled);
       })
 {
-    connect(&m_watcher, &QFutureWatcherBase::finished, this,
-            [this] { emit finished(m_watcher.result()); });
+    connect(&m_creationWatcher, &QFutureWatcherBase::finished, this,
+            [this] { emit finished(m_creationWatcher.result()); });
 }
 
 DatabaseCreation::~DatabaseCreation()
 {
-    m_watcher.disconnect(this);
-    m_watcher.future().cancel();
-    m_pool.waitForDone();
+    m_creationWatcher.disconnect(this);
+    m_creationWatcher.future().cancel();
+    m_threadPool.waitForDone();
 }
 
 void DatabaseCreation::start()
 {
-    if (m_watcher.isRunning())
+    if (m_creationWatcher.isRunning())
         return;
     const ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
-    m_watcher.setFuture(QtConcurrent::run(
-        &m_pool, [input, creator = m_creator](QPromise<Result<QStringList>> &promise) {
-            promise.addResult(creator(input, [&promise] { return promise.isCanceled(); }));
+    m_creationWatcher.setFuture(QtConcurrent::run(
+        &m_threadPool,
+        [input, createFunction = m_createDatabases](QPromise<Result<QStringList>> &promise) {
+            promise.addResult(createFunction(input, [&promise] { return promise.isCanceled(); }));
         }));
 }
 

@@ -21,13 +21,16 @@ class DatabaseCreation : public QObject {
 public:
     /// A function that creates the databases and returns their names. It must return soon after
     /// `isCancelled` returns true.
-    using Creator =
+    using CreateFunction =
         std::function<Result<QStringList>(const ProbeInput &input, const CancelCheck &isCancelled)>;
 
     explicit DatabaseCreation(PlanSession &session, QObject *parent = nullptr);
     ~DatabaseCreation() override;
     /// Replaces the function that creates the databases, so that tests need no database server.
-    void setCreator(const Creator &creator) { m_creator = creator; }
+    void setCreateFunction(const CreateFunction &createFunction)
+    {
+        m_createDatabases = createFunction;
+    }
 
     /// Starts creating the databases with the current plan and passwords. Does nothing if a
     /// creation is already running.
@@ -39,9 +42,9 @@ signals:
 
 private:
     PlanSession &m_session;
-    Creator m_creator;
-    QFutureWatcher<Result<QStringList>> m_watcher;
-    QThreadPool m_pool;
+    CreateFunction m_createDatabases;
+    QFutureWatcher<Result<QStringList>> m_creationWatcher;
+    QThreadPool m_threadPool;
 };
 
 } // namespace das

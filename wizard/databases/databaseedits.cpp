@@ -22,7 +22,7 @@ QString defaultDatabaseUser(const SharedDatabase &sharedDatabase, const Database
     return type.usesUserAsDatabase ? name.toUpper() : name;
 }
 
-QString defaultNameForType(const SharedDatabase &sharedDatabase, const DatabaseType &type)
+QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const DatabaseType &type)
 {
     return type.usesUserAsDatabase ? defaultDatabaseUser(sharedDatabase, type)
                                    : QString(sharedDatabase.defaultName);
@@ -32,8 +32,8 @@ QString defaultNameForType(const SharedDatabase &sharedDatabase, const DatabaseT
 void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabase,
                          const DatabaseType &oldType, const DatabaseType &newType)
 {
-    if (database.name == defaultNameForType(sharedDatabase, oldType))
-        database.name = defaultNameForType(sharedDatabase, newType);
+    if (database.name == defaultDatabaseName(sharedDatabase, oldType))
+        database.name = defaultDatabaseName(sharedDatabase, newType);
     if (newType.usesUserAsDatabase)
         database.user.clear();
 }
@@ -42,10 +42,10 @@ void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabas
 /// returned unchanged.
 QString shortHostName(const QString &name)
 {
-    bool isAddress = name.contains(u':');
-    if (!isAddress)
-        name.section(u'.', -1).toInt(&isAddress);
-    return isAddress ? name : name.section(u'.', 0, 0);
+    bool isIpAddress = name.contains(u':');
+    if (!isIpAddress)
+        name.section(u'.', -1).toInt(&isIpAddress);
+    return isIpAddress ? name : name.section(u'.', 0, 0);
 }
 
 } // namespace
@@ -78,7 +78,7 @@ const DatabaseConnection &connectionNamed(const ClusterPlan &plan, const QString
 
 QString addConnection(ClusterPlan &plan)
 {
-    const auto isTaken = [&plan](const QString &name) {
+    const auto isConnectionNameTaken = [&plan](const QString &name) {
         return std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
                plan.connections.end();
     };
@@ -88,7 +88,7 @@ QString addConnection(ClusterPlan &plan)
     qsizetype number = plan.connections.size();
     do {
         newConnection.name = u"server"_s + QString::number(++number);
-    } while (isTaken(newConnection.name));
+    } while (isConnectionNameTaken(newConnection.name));
     plan.connections.append(newConnection);
     return newConnection.name;
 }
@@ -98,10 +98,11 @@ void removeConnection(ClusterPlan &plan, const QString &name)
     if (plan.connections.size() < 2)
         return;
     const DatabaseConnection removedConnection = connectionNamed(plan, name);
-    const auto first = std::ranges::find_if(plan.connections, [&](const DatabaseConnection &other) {
-        return other.name != removedConnection.name;
-    });
-    const QString targetConnectionName = first->name;
+    const auto firstRemainingConnection =
+        std::ranges::find_if(plan.connections, [&](const DatabaseConnection &connection) {
+            return connection.name != removedConnection.name;
+        });
+    const QString targetConnectionName = firstRemainingConnection->name;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (plan.connectionOf(plan.databases.*sharedDatabase.member).name == removedConnection.name)
             moveDatabase(plan, sharedDatabase, targetConnectionName);
@@ -131,32 +132,33 @@ void setUrl(DatabaseConnection &connection, const QString &url)
     if (type != nullptr && type != connection.type)
         changeType(connection, *type);
     connection.url = url;
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    if (!parts) {
+    const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url);
+    if (!parsedUrl) {
         // The URL could not be parsed. Try again without a subprotocol such as "loadbalance:" in
         // jdbc:mysql:loadbalance://db1,db2/, to find a host for the connection test.
         static const QRegularExpression subprotocolPattern(u"\\A(jdbc:[a-z]+:)[a-z:+]+(?=//)"_s);
-        const std::optional<DatabaseUrl> plainUrl =
+        const std::optional<DatabaseUrl> urlWithoutSubprotocol =
             readJdbcUrl(QString(url).replace(subprotocolPattern, u"\\1"_s));
-        connection.host = plainUrl ? plainUrl->host : QString();
-        connection.port = plainUrl ? plainUrl->port.toInt() : connection.port;
+        connection.host = urlWithoutSubprotocol ? urlWithoutSubprotocol->host : QString();
+        connection.port =
+            urlWithoutSubprotocol ? urlWithoutSubprotocol->port.toInt() : connection.port;
         return;
     }
-    connection.host = parts->host;
-    connection.port = parts->port.toInt();
-    connection.urlOptions = parts->options;
-    connection.service = parts->service;
-    connection.sid = parts->sid;
-    connection.instance = parts->instance;
+    connection.host = parsedUrl->host;
+    connection.port = parsedUrl->port.toInt();
+    connection.urlOptions = parsedUrl->options;
+    connection.service = parsedUrl->service;
+    connection.sid = parsedUrl->sid;
+    connection.instance = parsedUrl->instance;
     if (connection.type->buildUrl(connection, kDatabaseNamePlaceholder) == url)
         connection.url.clear();
 }
 
 void clearRedundantUrl(DatabaseConnection &connection)
 {
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url);
-    if (parts && isSameUrl(connection.type->buildUrl(connection, parts->database),
-                           withoutUrlPassword(connection.url)))
+    const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(connection.url);
+    if (parsedUrl && isSameUrl(connection.type->buildUrl(connection, parsedUrl->database),
+                               withoutUrlPassword(connection.url)))
         connection.url.clear();
 }
 
@@ -167,12 +169,12 @@ bool hasSeparateUsers(const ClusterPlan &plan)
     });
 }
 
-void setSeparateUsers(ClusterPlan &plan, bool on)
+void setSeparateUsers(ClusterPlan &plan, bool useSeparateUsers)
 {
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;
         const DatabaseType &type = *plan.connectionOf(database).type;
-        if (!on)
+        if (!useSeparateUsers)
             database.user.clear();
         else if (sharedDatabase.isNeededBy(plan) && !type.usesUserAsDatabase)
             database.user = defaultDatabaseUser(sharedDatabase, type);
@@ -187,7 +189,7 @@ void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
     database.connection = connection;
     database.isEmbedded = false;
     if (database.name.isEmpty() && database.url.isEmpty())
-        database.name = defaultNameForType(sharedDatabase, oldType);
+        database.name = defaultDatabaseName(sharedDatabase, oldType);
     adaptToDatabaseType(database, sharedDatabase, oldType, *plan.connectionOf(database).type);
 }
 

@@ -36,9 +36,9 @@ void clearRedundantUrl(DatabaseConnection &connection);
 /// Returns whether any cluster-wide database has its own database user instead of the user of its
 /// connection. Oracle schemas do not count.
 bool hasSeparateUsers(const ClusterPlan &plan);
-/// Gives each cluster-wide database its own database user if `on` is true. Otherwise, removes these
-/// users, so that the databases use the user of their connection.
-void setSeparateUsers(ClusterPlan &plan, bool on);
+/// Gives each cluster-wide database its own database user if `useSeparateUsers` is true. Otherwise,
+/// removes these users, so that the databases use the user of their connection.
+void setSeparateUsers(ClusterPlan &plan, bool useSeparateUsers);
 
 /// Assigns a cluster-wide database, such as the shared registry, to the server connection called
 /// `connection`.

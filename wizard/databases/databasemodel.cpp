@@ -14,9 +14,9 @@ namespace {
 
 const QString kLocalRegistryKey = u"local"_s;
 
-const SharedDatabase *sharedDatabaseForKey(const QString &purpose)
+const SharedDatabase *sharedDatabaseForKey(const QString &databaseKey)
 {
-    const auto found = std::ranges::find(sharedDatabases(), purpose, &SharedDatabase::key);
+    const auto found = std::ranges::find(sharedDatabases(), databaseKey, &SharedDatabase::key);
     return found == sharedDatabases().end() ? nullptr : &*found;
 }
 
@@ -34,14 +34,14 @@ bool isEditable(const DatabaseRow &row, int column)
 {
     // The rows for the nodes' local registries and for embedded H2 databases let the user choose
     // only where the database is stored: on a database server or in an embedded file.
-    const bool isLocationOnly = row.purpose == kLocalRegistryKey || row.hasLocationChoice;
+    const bool isOnlyLocationEditable = row.purpose == kLocalRegistryKey || row.hasLocationChoice;
     switch (column) {
     case DatabaseModel::NameColumn:
-        return !row.isSchema && (!isLocationOnly || row.hasLocationChoice);
+        return !row.isSchema && (!isOnlyLocationEditable || row.hasLocationChoice);
     case DatabaseModel::UserColumn:
-        return !isLocationOnly || (row.isSchema && row.hasLocationChoice);
+        return !isOnlyLocationEditable || (row.isSchema && row.hasLocationChoice);
     case DatabaseModel::PasswordColumn:
-        return !isLocationOnly;
+        return !isOnlyLocationEditable;
     default:
         return column == DatabaseModel::ConnectionColumn;
     }
@@ -137,7 +137,7 @@ QModelIndex DatabaseModel::cellForKey(const QString &fieldKey) const
     return index(static_cast<int>(row - rows().begin()), column);
 }
 
-bool DatabaseModel::isColumnNeeded(Column column) const
+bool DatabaseModel::shouldShowColumn(Column column) const
 {
     switch (column) {
     case ConnectionColumn:
@@ -190,25 +190,25 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    // Look up the test results in the same copy of the plan that the connection tests use, in which
-    // a server that appears only in a JDBC URL also has a connection.
-    const ClusterPlan testedPlan = withConnectionsForUrls(plan);
-    const Database &testedDatabase = testedPlan.databases.*sharedDatabase.member;
-    row.state = databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
-                              testedPlan.connectionOf(testedDatabase),
-                              {databaseNameOf(testedPlan, testedDatabase)});
+    // The connection tests treat a server that appears only in a JDBC URL as a separate connection.
+    // Add those connections here too, so that the test result for this database can be found.
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
+    row.state = databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
+                                       planWithUrlConnections.connectionOf(testedDatabase),
+                                       {databaseNameOf(planWithUrlConnections, testedDatabase)});
     return row;
 }
 
 DatabaseRow DatabaseModel::rowForLocalRegistries() const
 {
     const ClusterPlan &plan = m_session.plan();
-    const Database &local = plan.databases.local;
-    const DatabaseConnection &connection = plan.connectionOf(local);
+    const Database &localRegistry = plan.databases.local;
+    const DatabaseConnection &connection = plan.connectionOf(localRegistry);
     DatabaseRow row{.purpose = kLocalRegistryKey,
                     .purposeTitle = tr("Local registry (one per node)"),
-                    .connection =
-                        local.isEmbedded ? embeddedDatabaseText() : connectionTitle(connection),
+                    .connection = localRegistry.isEmbedded ? embeddedDatabaseText()
+                                                           : connectionTitle(connection),
                     .isSchema = connection.type->usesUserAsDatabase,
                     .hasLocationChoice = plan.connections.size() == 1};
     QStringList names;
@@ -217,12 +217,12 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
     QString &name = row.isSchema ? row.user : row.name;
     if (row.hasLocationChoice)
         name = row.connection;
-    else if (!local.isEmbedded)
+    else if (!localRegistry.isEmbedded)
         name = tr("one per node");
-    row.state = local.isEmbedded || names.isEmpty()
+    row.state = localRegistry.isEmbedded || names.isEmpty()
                     ? noSetupNeededState()
-                    : databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
-                                    connection, names);
+                    : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
+                                             connection, names);
     return row;
 }
 
@@ -232,8 +232,8 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
     for (const DatabaseConnection &connection : m_session.plan().connections)
         locations.append(connectionTitle(connection));
     const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
-    // A database that all nodes share cannot be an embedded file on each node. The metrics database
-    // is the exception (facts: databases, purposes).
+    // Offer the embedded H2 file only for the local registries and the metrics database. All nodes
+    // must use one copy of every other database (facts: databases, purposes).
     if (sharedDatabase == nullptr || sharedDatabase->tables == TableSource::MetricsScript)
         locations.append(embeddedDatabaseText());
     return locations;

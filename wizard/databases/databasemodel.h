@@ -47,14 +47,14 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
-    /// Rebuilds the rows from the plan and the test results. The model does this by itself after
-    /// each change; call it from a slot that may run before the model has received that change.
+    /// Rebuilds the rows from the plan and the test results. This happens automatically after each
+    /// change. Call it directly only if you need up-to-date rows while handling the same change.
     void reload();
     /// Returns the cell that shows the plan setting at the path `fieldKey`, or an invalid index if
     /// no cell shows it.
     QModelIndex cellForKey(const QString &fieldKey) const;
     /// Returns whether `column` contains useful information for the current plan.
-    bool isColumnNeeded(Column column) const;
+    bool shouldShowColumn(Column column) const;
 
 private:
     DatabaseRow rowForSharedDatabase(const SharedDatabase &sharedDatabase) const;

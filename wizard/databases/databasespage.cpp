@@ -33,7 +33,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kSqlPopoverWidthChars = 96; // The width of the SQL popover in characters.
+constexpr qreal kSqlPopoverWidthChars = 96;
 /// The minimum height of the SQL view, in text lines.
 constexpr qreal kSqlViewHeightLines = 20;
 
@@ -54,11 +54,11 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 {
     if (countIssues(issues).errors > 0)
         return u"error"_s;
-    const auto isCurrentResult =
+    const auto isFinishedTestOfConnection =
         [planKey = connectionKey(connection, "host"_L1)](const ConnectionTest &test) {
             return test.task.where == planKey && test.state == TestState::Done && !test.isStale;
         };
-    const auto test = std::ranges::find_if(tests, isCurrentResult);
+    const auto test = std::ranges::find_if(tests, isFinishedTestOfConnection);
     if (test == tests.end())
         return u"todo"_s;
     return test->hasPassed() ? u"ok"_s : u"warning"_s;
@@ -70,7 +70,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     : PlanPage(session, u"databases"_s, tr("Database servers and databases of the cluster.")),
       m_tabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
       m_model(new DatabaseModel(session, this)),
-      m_creation(new DatabaseCreation(session, this))
+      m_databaseCreation(new DatabaseCreation(session, this))
 {
     addHeaderButtons();
     body()->addWidget(m_tabs);
@@ -110,7 +110,7 @@ StepStatus DatabasesPage::status() const
                       ? tr("%1, %n servers", nullptr, int(connections.size())).arg(titles.first())
                       : tr("%1 and %2")
                             .arg(titles.mid(0, titles.size() - 1).join(u", "_s), titles.last());
-    return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
+    return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool DatabasesPage::focusField(const QString &planKey)
@@ -166,24 +166,24 @@ void DatabasesPage::addTable()
 {
     auto *headerLayout = newLayout<QHBoxLayout>();
     m_tableHint = new SecondaryLabel;
-    m_separateUsersCheck = new QCheckBox(tr("Separate user &for each database"));
-    m_separateUsersCheck->setObjectName(u"accountsCheck"_s);
-    setHelp(*m_separateUsersCheck,
+    m_separateUsersCheckBox = new QCheckBox(tr("Separate user &for each database"));
+    m_separateUsersCheckBox->setObjectName(u"accountsCheck"_s);
+    setHelp(*m_separateUsersCheckBox,
             tr("Each database gets its own user. Rows without a password use the one above."));
-    connect(m_separateUsersCheck, &QCheckBox::clicked, this, [this](bool on) {
+    connect(m_separateUsersCheckBox, &QCheckBox::clicked, this, [this](bool on) {
         session().update(on ? tr("separate database users") : tr("one user for all databases"),
                          [on](ClusterPlan &plan) { setSeparateUsers(plan, on); });
     });
     m_createButton = newButton({}, u"createDatabasesButton"_s);
     connect(m_createButton, &QPushButton::clicked, this,
-            [this] { askToCreate(databasesToCreate(tests())); });
+            [this] { askToCreateDatabases(databasesToCreate(tests())); });
     QPushButton *showSqlButton = newButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {
         m_sqlPopover->openAt(showSqlButton, Grid(this).chars(kSqlPopoverWidthChars));
     });
     headerLayout->addWidget(newHeading(tr("Databases")));
     headerLayout->addWidget(m_tableHint, 1);
-    headerLayout->addWidget(m_separateUsersCheck);
+    headerLayout->addWidget(m_separateUsersCheckBox);
     headerLayout->addWidget(m_createButton);
     headerLayout->addWidget(showSqlButton);
     m_form->addGap();
@@ -204,13 +204,14 @@ void DatabasesPage::addConnectionTest()
 {
     m_connectionTestPanel =
         addConnectionPanel({.probes = {kDatabaseProbe},
-                            .noChangesNote = tr("The test changes nothing."),
+                            .nothingChangedMessage = tr("The test changes nothing."),
                             .makeRows = [this](const QList<ConnectionTest> &tests) {
-                                return databaseRows(tests, plan());
+                                return databaseTestResultRows(tests, plan());
                             }});
     connect(m_connectionTestPanel, &ConnectionPanel::createDatabasesRequested, this,
-            &DatabasesPage::askToCreate);
-    connect(m_creation, &DatabaseCreation::finished, this, &DatabasesPage::onDatabasesCreated);
+            &DatabasesPage::askToCreateDatabases);
+    connect(m_databaseCreation, &DatabaseCreation::finished, this,
+            &DatabasesPage::onDatabasesCreated);
 }
 
 void DatabasesPage::addSqlPopover()
@@ -236,20 +237,20 @@ QList<ConnectionTest> DatabasesPage::tests() const
 void DatabasesPage::loadTabs(const ClusterPlan &plan)
 {
     const QSignalBlocker blocker(m_tabs);
-    const QString selectedName = currentConnectionName();
+    const QString selectedConnectionName = currentConnectionName();
     const auto count = static_cast<int>(plan.connections.size());
     while (m_tabs->count() > count)
         m_tabs->removeTab(m_tabs->count() - 1);
     while (m_tabs->count() < count)
         m_tabs->addTab({});
-    const QList<ConnectionTest> tested = tests();
+    const QList<ConnectionTest> connectionTests = tests();
     for (int i = 0; i < count; ++i) {
         const DatabaseConnection &connection = plan.connections[i];
         const QList<Issue> issues = session().issuesUnder({u"connections/"_s + connection.name});
         m_tabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
-        m_tabs->setTabIcon(i, icon(connectionTabIcon(tested, issues, connection)));
+        m_tabs->setTabIcon(i, icon(connectionTabIcon(connectionTests, issues, connection)));
         m_tabs->setTabData(i, connection.name);
-        if (connection.name == selectedName)
+        if (connection.name == selectedConnectionName)
             m_tabs->setCurrentIndex(i);
     }
     m_tabs->setVisible(count > 1);
@@ -259,38 +260,41 @@ void DatabasesPage::loadTabs(const ClusterPlan &plan)
 void DatabasesPage::loadTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    const bool areAllSchemas =
+    const bool areAllDatabasesSchemas =
         std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
             return connection.type->usesUserAsDatabase;
         });
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
                               DatabaseModel::UserColumn, DatabaseModel::PasswordColumn})
-        m_table->setColumnHidden(column, !m_model->isColumnNeeded(column));
+        m_table->setColumnHidden(column, !m_model->shouldShowColumn(column));
     m_table->fitColumnsToWidth();
     m_table->updateGeometry();
     m_tableHint->setText(plan.connections.size() > 1 ? tr("Choose a connection for each database")
-                         : areAllSchemas ? tr("In Oracle, each database is a user (schema)")
-                                         : QString());
-    m_separateUsersCheck->setVisible(!areAllSchemas);
-    m_separateUsersCheck->setChecked(hasSeparateUsers(plan));
+                         : areAllDatabasesSchemas
+                             ? tr("In Oracle, each database is a user (schema)")
+                             : QString());
+    m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas);
+    m_separateUsersCheckBox->setChecked(hasSeparateUsers(plan));
     const auto missing = static_cast<int>(databasesToCreate(tests()).size());
     m_createButton->setText(tr("&Create %n databases...", nullptr, missing));
     m_createButton->setVisible(missing > 0);
-    const bool hasLocalDatabases = !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
-    if (hasLocalDatabases)
+    const bool hasLocalRegistriesOnServer =
+        !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
+    if (hasLocalRegistriesOnServer)
         m_localRegistryHint->setText(
             tr("Each node has its own registry database, such as %1. Change the "
                "names on the Nodes and roles page.")
                 .arg(plan.nodes.first().database));
-    m_localRegistryHint->setVisible(hasLocalDatabases);
+    m_localRegistryHint->setVisible(hasLocalRegistriesOnServer);
 }
 
 void DatabasesPage::addServer()
 {
-    QString added;
-    session().update(tr("new connection"),
-                     [&added](ClusterPlan &plan) { added = addConnection(plan); });
-    focusField(u"connections/%1/host"_s.arg(added));
+    QString newConnectionName;
+    session().update(tr("new connection"), [&newConnectionName](ClusterPlan &plan) {
+        newConnectionName = addConnection(plan);
+    });
+    focusField(u"connections/%1/host"_s.arg(newConnectionName));
 }
 
 void DatabasesPage::removeServer()
@@ -301,20 +305,20 @@ void DatabasesPage::removeServer()
     focusField(connectionKey("host"_L1));
 }
 
-void DatabasesPage::askToCreate(const QStringList &names)
+void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)
 {
-    const auto count = static_cast<int>(names.size());
+    const auto count = static_cast<int>(databaseNames.size());
     const bool hasSingleConnection = plan().connections.size() == 1;
     dialogs().ask(
         hasSingleConnection
             ? tr("Create %n databases on %1?", nullptr, count).arg(plan().connection().host)
             : tr("Create %n databases?", nullptr, count),
-        tr("%1. Nothing else changes on the server.").arg(names.join(", "_L1)), tr("&Create"),
-        tr("Cancel"), [this](bool shouldCreate) {
+        tr("%1. Nothing else changes on the server.").arg(databaseNames.join(", "_L1)),
+        tr("&Create"), tr("Cancel"), [this](bool shouldCreate) {
             if (!shouldCreate)
                 return;
             m_connectionTestPanel->showNote(tr("Creating the databases. You can keep working."));
-            m_creation->start();
+            m_databaseCreation->start();
         });
 }
 

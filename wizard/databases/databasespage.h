@@ -48,7 +48,7 @@ private:
     void loadTable(const ClusterPlan &plan);
     void addServer();
     void removeServer();
-    void askToCreate(const QStringList &names);
+    void askToCreateDatabases(const QStringList &databaseNames);
     void onDatabasesCreated(const Result<QStringList> &createdDatabases);
 
     QPushButton *m_removeButton = nullptr;
@@ -59,12 +59,12 @@ private:
     PlanTable *m_table = nullptr;
     SecondaryLabel *m_tableHint = nullptr;
     SecondaryLabel *m_localRegistryHint = nullptr;
-    QCheckBox *m_separateUsersCheck = nullptr;
+    QCheckBox *m_separateUsersCheckBox = nullptr;
     QPushButton *m_createButton = nullptr;
     Popover *m_sqlPopover = nullptr;
     SqlView *m_sqlView = nullptr;
     ConnectionPanel *m_connectionTestPanel = nullptr;
-    DatabaseCreation *m_creation;
+    DatabaseCreation *m_databaseCreation;
 };
 
 } // namespace das

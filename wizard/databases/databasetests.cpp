@@ -18,7 +18,7 @@ const QString kDatabasesCheckId = u"databases"_s;
 
 /// Returns the report that lists the missing databases, or nullptr if the test did not get that
 /// far.
-const ProbeReport *databasesReport(const ConnectionTest &test)
+const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
 {
     const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
         return report.check == kDatabasesCheckId &&
@@ -29,20 +29,22 @@ const ProbeReport *databasesReport(const ConnectionTest &test)
 
 StateText existingDatabaseState(const ProbeReport &report, const QString &name)
 {
-    const QJsonValue count = report.facts.value(u"tableCounts"_s).toObject().value(name);
-    if (!count.isDouble())
+    const QJsonValue missingCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
+    if (!missingCount.isDouble())
         return {u"ok"_s, Text::tr("exists")};
-    return {u"ok"_s,
-            count.toInt() == 0 ? Text::tr("empty") : Text::tr("%n tables", nullptr, count.toInt())};
+    return {u"ok"_s, missingCount.toInt() == 0
+                         ? Text::tr("empty")
+                         : Text::tr("%n tables", nullptr, missingCount.toInt())};
 }
 
-/// Returns whether the test panel hides `check`. Minor checks are hidden unless they found a
-/// problem, and warnings about missing databases appear in the table instead.
+/// Returns whether the result of the test step `check` is left out of the results panel. A minor
+/// step, such as the TLS check, is shown only if it found a problem. A warning about missing
+/// databases is left out because the table of databases already shows it.
 bool isHiddenCheck(const QString &check, const ProbeReport *report)
 {
-    static const QStringList minorChecks{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
-                                         u"encoding"_s,     u"settings"_s, u"driver"_s};
-    if (!minorChecks.contains(check))
+    static const QStringList minorCheckIds{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
+                                           u"encoding"_s,     u"settings"_s, u"driver"_s};
+    if (!minorCheckIds.contains(check))
         return false;
     if (report == nullptr || report->status == ProbeStatus::Passed ||
         report->status == ProbeStatus::Skipped)
@@ -54,67 +56,75 @@ bool isHiddenCheck(const QString &check, const ProbeReport *report)
 ConnectionTest withoutHiddenChecks(ConnectionTest test)
 {
     const QList<ProbeReport> reports = test.reports;
-    const auto reportOf = [&reports](const QString &check) {
+    const auto findReportForCheck = [&reports](const QString &check) {
         const auto found = std::ranges::find(reports, check, &ProbeReport::check);
         return found == reports.end() ? nullptr : &*found;
     };
     test.reports.removeIf(
         [](const ProbeReport &report) { return isHiddenCheck(report.check, &report); });
-    test.task.checks.removeIf(
-        [&](const ProbeCheck &check) { return isHiddenCheck(check.id, reportOf(check.id)); });
+    test.task.checks.removeIf([&](const ProbeCheck &check) {
+        return isHiddenCheck(check.id, findReportForCheck(check.id));
+    });
     return test;
 }
 
 } // namespace
 
-StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnection &connection,
-                        const QStringList &names)
+StateText databaseExistenceState(const QList<ConnectionTest> &tests,
+                                 const DatabaseConnection &connection,
+                                 const QStringList &databaseNames)
 {
-    const QString where = connectionKey(connection, "host"_L1);
+    const QString hostFieldKey = connectionKey(connection, "host"_L1);
     for (const ConnectionTest &test : tests) {
-        if (test.task.where != where || test.state == TestState::Untested)
+        if (test.task.where != hostFieldKey || test.state == TestState::Untested)
             continue;
         if (test.isStale)
             return {u"todo"_s, Text::tr("test outdated")};
-        const ProbeReport *report = databasesReport(test);
+        const ProbeReport *report = findMissingDatabasesReport(test);
         if (report == nullptr && test.state == TestState::Running)
             return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
             continue; // Another host of the same connection may have a report.
-        const QStringList missing = stringListFromReport(*report, kMissingDatabasesReportKey);
-        const QStringList notCreatable = stringListFromReport(*report, u"notCreatable"_s);
-        const auto count = static_cast<int>(std::ranges::count_if(
-            names, [&missing](const QString &name) { return missing.contains(name); }));
-        const bool isNotCreatable = std::ranges::any_of(
-            names, [&notCreatable](const QString &name) { return notCreatable.contains(name); });
-        const QString icon = isNotCreatable ? u"warning"_s : u"todo"_s;
-        if (count == names.size())
+        const QStringList missingDatabaseNames =
+            stringListFromReport(*report, kMissingDatabasesReportKey);
+        const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
+        const auto missingCount = static_cast<int>(
+            std::ranges::count_if(databaseNames, [&missingDatabaseNames](const QString &name) {
+                return missingDatabaseNames.contains(name);
+            }));
+        const bool isAnyUncreatable =
+            std::ranges::any_of(databaseNames, [&uncreatableDatabases](const QString &name) {
+                return uncreatableDatabases.contains(name);
+            });
+        const QString icon = isAnyUncreatable ? u"warning"_s : u"todo"_s;
+        if (missingCount == databaseNames.size())
             return {icon, Text::tr("missing")};
-        if (count > 0)
-            return {icon, Text::tr("%1 of %2 missing").arg(count).arg(names.size())};
-        return names.size() == 1 ? existingDatabaseState(*report, names.first())
-                                 : StateText{u"ok"_s, Text::tr("all exist")};
+        if (missingCount > 0)
+            return {icon, Text::tr("%1 of %2 missing").arg(missingCount).arg(databaseNames.size())};
+        return databaseNames.size() == 1 ? existingDatabaseState(*report, databaseNames.first())
+                                         : StateText{u"ok"_s, Text::tr("all exist")};
     }
     return {u"todo"_s, Text::tr("not tested")};
 }
 
 QStringList databasesToCreate(const QList<ConnectionTest> &tests)
 {
-    QStringList names;
+    QStringList databaseNames;
     for (const ConnectionTest &test : tests) {
-        const ProbeReport *report = test.isStale ? nullptr : databasesReport(test);
+        const ProbeReport *report = test.isStale ? nullptr : findMissingDatabasesReport(test);
         if (report == nullptr)
             continue;
-        const QStringList notCreatable = stringListFromReport(*report, u"notCreatable"_s);
+        const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
         for (const QString &name : stringListFromReport(*report, kMissingDatabasesReportKey)) {
-            if (!notCreatable.contains(name) && !names.contains(name))
-                names.append(name);
+            if (!uncreatableDatabases.contains(name) && !databaseNames.contains(name))
+                databaseNames.append(name);
         }
     }
-    return names;
+    return databaseNames;
 }
 
-QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const ClusterPlan &plan)
+QList<ConnectionRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
+                                            const ClusterPlan &plan)
 {
     if (tests.size() == 1)
         return rowsPerCheck({withoutHiddenChecks(tests.first())});

@@ -5,19 +5,22 @@
 
 namespace das {
 
-/// Returns what the connection test found out about the databases `names`, such as "missing" or
-/// "all exist". `names` holds either one cluster-wide database or the local registries of all
-/// nodes.
-StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnection &connection,
-                        const QStringList &names);
+/// Returns what the connection test found out about the databases `databaseNames`, such as
+/// "missing" or "all exist". `databaseNames` holds either one cluster-wide database or the local
+/// registries of all nodes.
+StateText databaseExistenceState(const QList<ConnectionTest> &tests,
+                                 const DatabaseConnection &connection,
+                                 const QStringList &databaseNames);
 
 /// Returns the names of the missing databases that their connection's user is allowed to create.
 QStringList databasesToCreate(const QList<ConnectionTest> &tests);
 
 /// Returns the result rows for the test panel of the Databases page.
 ///
-/// A single server gets one row for each check, and several servers get rows for each server.
-/// Minor checks are shown only if they found a problem.
-QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const ClusterPlan &plan);
+/// With a single database server, there is one row for each test step. With several servers, the
+/// rows are grouped by server. Minor steps, such as the TLS check, appear only if they found a
+/// problem.
+QList<ConnectionRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
+                                            const ClusterPlan &plan);
 
 } // namespace das

@@ -23,8 +23,8 @@ namespace das {
 
 namespace {
 
-constexpr qreal kDatabaseTypeWidth = 26;
-constexpr qreal kServiceFieldWidth = 18;
+constexpr qreal kDatabaseTypeWidthChars = 26;
+constexpr qreal kServiceFieldWidthChars = 18;
 
 /// Makes the labels of these fields equally wide, so that the fields below each other line up.
 void alignLabels(const QWidget &form, const QList<const QWidget *> &fields)
@@ -38,7 +38,7 @@ void alignLabels(const QWidget &form, const QList<const QWidget *> &fields)
         label->setMinimumWidth(width);
 }
 
-QStringList typeTitles()
+QStringList databaseTypeTitles()
 {
     QStringList titles;
     for (const DatabaseType &type : databaseTypes())
@@ -58,7 +58,7 @@ ServerRows::ServerRows(PlanPage &page, Form &form)
     addHostRow();
     addUrlRow();
     addCredentialRows();
-    addRememberRow();
+    addRememberPasswordRow();
     addUrlPreviewRow();
 }
 
@@ -70,7 +70,7 @@ void ServerRows::setConnection(const QString &name)
         passwordName(m_session.plan(), connectionNamed(m_session.plan(), name));
     for (PasswordField *field : std::as_const(m_passwordFields))
         field->setPasswordName(password);
-    m_rememberCheck->setPasswordName(password);
+    m_rememberPasswordCheckBox->setPasswordName(password);
 }
 
 bool ServerRows::displaysIssue(const Issue &issue)
@@ -95,12 +95,13 @@ void ServerRows::load(const ClusterPlan &plan)
     m_userRow->setVisible(!type.usesUserAsDatabase);
     m_passwordRow->setVisible(type.usesUserAsDatabase);
     m_urlPreviewRow->setVisible(!hasUrl);
-    DatabaseConnection preview = connection;
-    if (preview.host.isEmpty())
-        preview.host = tr("<host>");
-    if (type.usesUserAsDatabase && preview.service.isEmpty() && preview.sid.isEmpty())
-        preview.service = tr("<service>");
-    m_urlPreview->setText(jdbcUrl(preview, tr("<database>")));
+    DatabaseConnection connectionWithPlaceholders = connection;
+    if (connectionWithPlaceholders.host.isEmpty())
+        connectionWithPlaceholders.host = tr("<host>");
+    if (type.usesUserAsDatabase && connectionWithPlaceholders.service.isEmpty() &&
+        connectionWithPlaceholders.sid.isEmpty())
+        connectionWithPlaceholders.service = tr("<service>");
+    m_urlPreview->setText(jdbcUrl(connectionWithPlaceholders, tr("<database>")));
 }
 
 void ServerRows::addServerRow()
@@ -109,8 +110,8 @@ void ServerRows::addServerRow()
     row->addComboBox(
         {.fieldKey = connectionKey("type"_L1),
          .objectName = u"databaseTypeBox"_s,
-         .width = kDatabaseTypeWidth,
-         .choices = [](const ClusterPlan &) { return typeTitles(); },
+         .width = kDatabaseTypeWidthChars,
+         .choices = [](const ClusterPlan &) { return databaseTypeTitles(); },
          .read =
              [this](const ClusterPlan &plan) {
                  return int(connectionNamed(plan, m_connectionName).type - databaseTypes().data());
@@ -138,7 +139,7 @@ void ServerRows::addHostRow()
     m_hostRow->addLineEdit(
         {.fieldKey = connectionKey("service"_L1),
          .objectName = u"databaseServiceEdit"_s,
-         .width = kServiceFieldWidth,
+         .width = kServiceFieldWidthChars,
          .read =
              [this](const ClusterPlan &plan) {
                  const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
@@ -156,7 +157,7 @@ void ServerRows::addHostRow()
                      connection.sid = std::exchange(connection.service, {}).sliced(1);
              }});
     m_hostRow->addLineEdit(
-        {connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceFieldWidth});
+        {connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceFieldWidthChars});
 }
 
 void ServerRows::addUrlRow()
@@ -186,7 +187,7 @@ void ServerRows::addUrlRow()
     m_urlRow->addIssueKey(connectionKey("urlOptions"_L1), url);
     QPushButton *hostAndPortButton =
         m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
-    connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::useHostAndPort);
+    connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::switchToHostAndPortFields);
 }
 
 void ServerRows::addCredentialRows()
@@ -205,16 +206,19 @@ void ServerRows::addCredentialRows()
     m_passwordRow->addSecondaryText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 
-void ServerRows::addRememberRow()
+void ServerRows::addRememberPasswordRow()
 {
     FormRow *row = m_form.addRow();
-    m_rememberCheck =
+    m_rememberPasswordCheckBox =
         new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
-    m_rememberCheck->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    row->addField({}, m_rememberCheck, connectionKey("remember"_L1));
-    QLabel *text = row->addSecondaryText(u"passwordKeptLabel"_s);
-    const auto updateExplanation = [this, text] { text->setText(m_rememberCheck->explanation()); };
-    connect(m_rememberCheck, &RememberCheck::changed, text, updateExplanation);
+    m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    row->addField({}, m_rememberPasswordCheckBox, connectionKey("remember"_L1));
+    QLabel *explanationLabel = row->addSecondaryText(u"passwordKeptLabel"_s);
+    const auto updateExplanation = [this, explanationLabel] {
+        explanationLabel->setText(m_rememberPasswordCheckBox->explanation());
+    };
+    connect(m_rememberPasswordCheckBox, &RememberCheck::changed, explanationLabel,
+            updateExplanation);
     updateExplanation();
 }
 
@@ -224,10 +228,10 @@ void ServerRows::addUrlPreviewRow()
     m_urlPreview = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_urlPreview->setObjectName(u"databaseUrlLabel"_s);
     m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionKey("urlOptions"_L1));
-    QPushButton *edit = m_urlPreviewRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);
-    edit->setToolTip(tr("Add URL parameters, or paste a JDBC URL"));
-    m_urlPreview->setFocusProxy(edit);
-    connect(edit, &QPushButton::clicked, this, &ServerRows::editUrl);
+    QPushButton *editUrlButton = m_urlPreviewRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);
+    editUrlButton->setToolTip(tr("Add URL parameters, or paste a JDBC URL"));
+    m_urlPreview->setFocusProxy(editUrlButton);
+    connect(editUrlButton, &QPushButton::clicked, this, &ServerRows::editUrl);
 }
 
 void ServerRows::chooseDriverJar()
@@ -237,9 +241,9 @@ void ServerRows::chooseDriverJar()
         [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool usesNewDriverClass = surveyJarName(path).isNewConnectorJ();
+                const bool isNewMysqlDriver = surveyJarName(path).isNewConnectorJ();
                 connection.driverJar = path;
-                connection.driverClass = connection.type->driverClasses[usesNewDriverClass ? 1 : 0];
+                connection.driverClass = connection.type->driverClasses[isNewMysqlDriver ? 1 : 0];
             });
         });
 }
@@ -251,7 +255,7 @@ void ServerRows::editUrl()
     m_form.focusField(connectionKey("url"_L1));
 }
 
-void ServerRows::useHostAndPort()
+void ServerRows::switchToHostAndPortFields()
 {
     m_connectionsInUrlMode.remove(m_connectionName);
     m_session.update(tr("change to host and port"), [this](ClusterPlan &plan) {

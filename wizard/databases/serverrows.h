@@ -36,11 +36,11 @@ private:
     void addHostRow();
     void addUrlRow();
     void addCredentialRows();
-    void addRememberRow();
+    void addRememberPasswordRow();
     void addUrlPreviewRow();
     void chooseDriverJar();
     void editUrl();
-    void useHostAndPort();
+    void switchToHostAndPortFields();
     QString driverText(const DatabaseConnection &connection) const;
 
     PlanPage &m_page;
@@ -60,7 +60,7 @@ private:
     FormRow *m_urlPreviewRow = nullptr;
     ElidedLabel *m_urlPreview = nullptr;
     QList<PasswordField *> m_passwordFields;
-    RememberCheck *m_rememberCheck = nullptr;
+    RememberCheck *m_rememberPasswordCheckBox = nullptr;
 };
 
 } // namespace das

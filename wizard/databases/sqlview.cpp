@@ -19,8 +19,8 @@ namespace das {
 SqlView::SqlView(PlanSession &session, QWidget *parent)
     : QWidget(parent),
       m_session(session),
-      m_hint(new SecondaryLabel),
-      m_text(new QPlainTextEdit),
+      m_hintLabel(new SecondaryLabel),
+      m_sqlTextEdit(new QPlainTextEdit),
       m_copyButton(newButton(tr("Cop&y"), u"copySqlButton"_s, u"copy"_s))
 {
     const Grid grid(this);
@@ -29,16 +29,17 @@ SqlView::SqlView(PlanSession &session, QWidget *parent)
     layout->setSpacing(grid.lines(1.0 / 2));
     auto *headerLayout = newLayout<QHBoxLayout>();
     connect(m_copyButton, &QPushButton::clicked, this, &SqlView::copy);
-    headerLayout->addWidget(m_hint, 1);
+    headerLayout->addWidget(m_hintLabel, 1);
     headerLayout->addWidget(m_copyButton);
     layout->addLayout(headerLayout);
-    m_text->setObjectName(u"databasesSqlText"_s);
-    m_text->setAccessibleName(tr("SQL that creates the databases"));
-    m_text->setReadOnly(true);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setTabChangesFocus(true);
-    layout->addWidget(m_text, 1);
+    m_sqlTextEdit->setObjectName(u"databasesSqlText"_s);
+    m_sqlTextEdit->setAccessibleName(tr("SQL that creates the databases"));
+    m_sqlTextEdit->setReadOnly(true);
+    m_sqlTextEdit->setTextInteractionFlags(Qt::TextSelectableByMouse |
+                                           Qt::TextSelectableByKeyboard);
+    m_sqlTextEdit->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_sqlTextEdit->setTabChangesFocus(true);
+    layout->addWidget(m_sqlTextEdit, 1);
     applyFont();
 }
 
@@ -48,12 +49,12 @@ void SqlView::load()
     const QString sql =
         profile == nullptr ? QString() : createDatabasesSql(*profile, m_session.plan());
     m_copyButton->setEnabled(!sql.isEmpty());
-    m_hint->setText(
+    m_hintLabel->setText(
         profile == nullptr
             ? tr("Choose a product to see the SQL.")
             : tr("Run it once, as a user who can create databases. It contains no password."));
-    if (m_text->toPlainText() != sql)
-        m_text->setPlainText(sql);
+    if (m_sqlTextEdit->toPlainText() != sql)
+        m_sqlTextEdit->setPlainText(sql);
 }
 
 void SqlView::showEvent(QShowEvent *event)
@@ -71,14 +72,14 @@ void SqlView::changeEvent(QEvent *event)
 
 void SqlView::copy()
 {
-    QGuiApplication::clipboard()->setText(m_text->toPlainText());
-    m_hint->setText(tr("Copied to the clipboard."));
-    announce(*m_hint, m_hint->text());
+    QGuiApplication::clipboard()->setText(m_sqlTextEdit->toPlainText());
+    m_hintLabel->setText(tr("Copied to the clipboard."));
+    announce(*m_hintLabel, m_hintLabel->text());
 }
 
 void SqlView::applyFont()
 {
-    m_text->setFont(fixedFont());
+    m_sqlTextEdit->setFont(fixedFont());
 }
 
 } // namespace das

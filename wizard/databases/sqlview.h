@@ -29,8 +29,8 @@ private:
     void applyFont();
 
     PlanSession &m_session;
-    QLabel *m_hint;
-    QPlainTextEdit *m_text;
+    QLabel *m_hintLabel;
+    QPlainTextEdit *m_sqlTextEdit;
     QPushButton *m_copyButton;
 };
 

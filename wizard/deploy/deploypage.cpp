@@ -87,8 +87,8 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Up to date")};
     if (m_phase == DeployPhase::Failed)
         return {.summary = tr("Failed"), .state = StepState::Error};
-    return withFailedTests({.summary = tr("Not deployed"), .state = StepState::NotVisited},
-                           ConnectionTests::of(session()).counts());
+    return statusWithFailedTests({.summary = tr("Not deployed"), .state = StepState::NotVisited},
+                                 ConnectionTests::of(session()).counts());
 }
 
 QString DeployPage::reasonNotReady() const

@@ -28,11 +28,12 @@ const QString kSvnCommitNodeKey = u"deploymentSync/autoCommitNode"_s;
 /// the receiver role come first, because they are the usual choice.
 QStringList svnCommitNodeCandidates(const ClusterPlan &plan)
 {
-    QStringList receivers;
-    QStringList otherNodeIds;
+    QStringList receiverNodeIds;
+    QStringList nonReceiverNodeIds;
     for (const NodePlan &node : plan.nodes)
-        (node.roles.testFlag(Role::Receiver) ? receivers : otherNodeIds).append(node.id);
-    return receivers + otherNodeIds;
+        (node.roles.testFlag(Role::Receiver) ? receiverNodeIds : nonReceiverNodeIds)
+            .append(node.id);
+    return receiverNodeIds + nonReceiverNodeIds;
 }
 
 } // namespace
@@ -43,13 +44,13 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
                   "Subversion (SVN) repository.")),
       m_form(addForm())
 {
-    addCards();
+    addSyncKindCards();
     m_form->addGap();
     addRepositoryRows();
     addJarRow();
     addSvnCommitNodeRow();
-    m_connectionTestPanel =
-        addConnectionPanel({.probes = {u"svn"_s}, .noChangesNote = tr("Nothing was committed.")});
+    m_connectionTestPanel = addConnectionPanel(
+        {.probes = {u"svn"_s}, .nothingChangedMessage = tr("Nothing was committed.")});
     m_svnWidgets.append(m_connectionTestPanel);
     m_form->addWidget(newIssueStrip({kSyncKindKey}, u"syncFindings"_s));
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
@@ -63,7 +64,7 @@ StepStatus DeploymentSyncPage::status() const
         return {.summary = tr("None")};
     const QString summary =
         sync.autoCommitNode.isEmpty() ? tr("SVN") : tr("SVN, %1 commits").arg(sync.autoCommitNode);
-    return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
+    return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool DeploymentSyncPage::focusField(const QString &where)
@@ -93,7 +94,7 @@ void DeploymentSyncPage::load(const ClusterPlan &plan)
     m_form->load(plan);
 }
 
-void DeploymentSyncPage::addCards()
+void DeploymentSyncPage::addSyncKindCards()
 {
     m_svnCard = new ChoiceCard(
         tr("&Subversion"), tr("One node commits, all others update every minute."), u"svnRadio"_s);
@@ -127,18 +128,19 @@ void DeploymentSyncPage::addRepositoryRows()
 void DeploymentSyncPage::addJarRow()
 {
     FormRow *row = m_form->addRow();
-    m_jars = new PathList(
+    m_clientJarList = new PathList(
         u"clientJar"_s, kMaxVisibleJarRows,
         {.accessibleName = tr("SVN client libraries"),
          .addButtonText = tr("&Choose..."),
          .addButtonAccessibleName = tr("Choose an SVN client library to add"),
          .help = tr("SVNKit and Trilead (jar files). Product packs do not include them.")});
-    row->addField(
-        tr("SVN client &libraries"), m_jars, u"deploymentSync/clientJars"_s, kFullWidth,
-        [this](const ClusterPlan &plan) { m_jars->setPaths(plan.deploymentSync.clientJars); });
+    row->addField(tr("SVN client &libraries"), m_clientJarList, u"deploymentSync/clientJars"_s,
+                  kFullWidth, [this](const ClusterPlan &plan) {
+                      m_clientJarList->setPaths(plan.deploymentSync.clientJars);
+                  });
     row->setExplanation(tr("Without them, nothing is synchronized."));
-    connect(m_jars, &PathList::addRequested, this, &DeploymentSyncPage::addClientJar);
-    connect(m_jars, &PathList::removed, this, [this](const QStringList &remainingJars) {
+    connect(m_clientJarList, &PathList::addRequested, this, &DeploymentSyncPage::addClientJar);
+    connect(m_clientJarList, &PathList::removed, this, [this](const QStringList &remainingJars) {
         session().update(tr("removal of an SVN client library"),
                          [&remainingJars](ClusterPlan &plan) {
                              plan.deploymentSync.clientJars = remainingJars;
@@ -172,10 +174,10 @@ void DeploymentSyncPage::setSyncKind(SyncKind kind)
 {
     session().update(tr("change of the deployment synchronizer"), [kind](ClusterPlan &plan) {
         plan.deploymentSync.kind = kind;
-        const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
+        const QList<NodePlan> receiverNodeIds = plan.nodesWith(Role::Receiver);
         if (kind == SyncKind::Svn && plan.deploymentSync.autoCommitNode.isEmpty() &&
-            !receivers.isEmpty())
-            plan.deploymentSync.autoCommitNode = receivers.first().id;
+            !receiverNodeIds.isEmpty())
+            plan.deploymentSync.autoCommitNode = receiverNodeIds.first().id;
     });
 }
 

@@ -30,7 +30,7 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
-    void addCards();
+    void addSyncKindCards();
     void addRepositoryRows();
     void addJarRow();
     void addSvnCommitNodeRow();
@@ -41,7 +41,7 @@ private:
     ChoiceCard *m_svnCard = nullptr;
     ChoiceCard *m_noSyncCard = nullptr;
     QList<QWidget *> m_svnWidgets; ///< The widgets that are visible only if Subversion is chosen.
-    PathList *m_jars = nullptr;
+    PathList *m_clientJarList = nullptr;
     ConnectionPanel *m_connectionTestPanel = nullptr;
 };
 

@@ -77,9 +77,9 @@ TopologyPage::TopologyPage(PlanSession &session)
 StepStatus TopologyPage::status() const
 {
     const auto nodes = static_cast<int>(plan().nodes.size());
-    return withPendingTests({.summary = tr("%n nodes", nullptr, nodes) + u", "_s +
-                                        tr("%n services", nullptr, serviceCount())},
-                            m_tests.counts());
+    return statusWithPendingTests({.summary = tr("%n nodes", nullptr, nodes) + u", "_s +
+                                              tr("%n services", nullptr, serviceCount())},
+                                  m_tests.counts());
 }
 
 int TopologyPage::serviceCount() const
@@ -139,12 +139,12 @@ QString TopologyPage::testsText(const ConnectionCounts &counts) const
 {
     QString text = progressText(counts, counts.targets - counts.running, counts.targets,
                                 tr("Nothing was changed."));
-    if (const int services = serviceCount(); text.isEmpty() && counts.notPassed > services)
+    if (const int services = serviceCount(); text.isEmpty() && counts.notPassedCount > services)
         return tr("%1 to %2")
-            .arg(tr("%n connections", nullptr, counts.notPassed),
+            .arg(tr("%n connections", nullptr, counts.notPassedCount),
                  tr("%n services", nullptr, services));
-    const QString left = passwordTitles(plan(), m_tests.missingPasswords());
-    if (counts.running == 0 && counts.testedAt.isValid() && !left.isEmpty())
+    const QString left = serviceTitlesForPasswords(plan(), m_tests.missingPasswords());
+    if (counts.running == 0 && counts.lastTestEndedAt.isValid() && !left.isEmpty())
         text = tr("%1 Password missing: %2.").arg(text, left);
     return text;
 }
@@ -203,8 +203,8 @@ std::optional<Issue> TopologyPage::issueOf(const TopologyRow &row) const
     const bool isNode = nodeIndexOf(row) >= 0;
     const std::optional<Issue> tested = testedIssueOf(row);
     for (const Issue &issue : session().issues()) {
-        const bool isHere =
-            isNode ? isUnder(issue.where, {row.where}) : boxOfKey(issue.where, plan()) == row.boxId;
+        const bool isHere = isNode ? matchesAnyKeyPrefix(issue.where, {row.where})
+                                   : boxOfKey(issue.where, plan()) == row.boxId;
         if (isHere)
             return tested && tested->severity > issue.severity ? tested : issue;
     }
@@ -218,7 +218,7 @@ std::optional<Issue> TopologyPage::testedIssueOf(const TopologyRow &row) const
     const bool isNode = nodeIndexOf(row) >= 0;
     reports.removeIf([this, &row, isNode](const ProbeReport &report) {
         if (isNode || report.where.startsWith("nodes/"_L1))
-            return !isNode || !isUnder(report.where, {row.where});
+            return !isNode || !matchesAnyKeyPrefix(report.where, {row.where});
         const QString element = elementOf(report, plan());
         const bool isMember = element.startsWith(quorumKey({}));
         return element != row.boxId && !(isMember && row.boxId == kHBaseBox);

@@ -25,7 +25,7 @@ const SharedDatabase &eventDatabase()
     return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::holdsEvents);
 }
 
-constexpr qreal kDataFolderWidth = 21;
+constexpr qreal kDataFolderWidthChars = 21;
 
 } // namespace
 
@@ -33,7 +33,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     : PlanPage(session, u"event-store"_s, tr("Where the cluster stores events.")),
       m_form(addForm()),
       m_hostsPanel(new HostsPanel(session)),
-      m_issues(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))
+      m_issueStrip(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))
 {
     addCards();
     m_form->addGap();
@@ -42,10 +42,11 @@ EventStorePage::EventStorePage(PlanSession &session)
     addDatabaseRow();
     m_form->addGap();
     m_form->addWidget(m_hostsPanel);
-    m_form->addWidget(m_issues);
-    m_connectionTestPanel = addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
-                                                .isGroupedByTarget = true,
-                                                .noChangesNote = tr("Nothing was changed.")});
+    m_form->addWidget(m_issueStrip);
+    m_connectionTestPanel =
+        addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
+                            .isGroupedByServer = true,
+                            .nothingChangedMessage = tr("Nothing was changed.")});
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
 }
 
@@ -55,7 +56,7 @@ StepStatus EventStorePage::status() const
         return {.summary = plan().connection().type->title};
     const auto count = static_cast<int>(plan().eventStore.zookeeperQuorum.size());
     const QString summary = tr("HBase, %n ZooKeepers", nullptr, count);
-    return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
+    return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool EventStorePage::focusField(const QString &where)
@@ -80,24 +81,25 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_hbaseCard->button()->setText(hasHdfs ? tr("&HBase, with index files in HDFS") : tr("&HBase"));
     m_databaseCard->button()->setText(u'&' + plan.connection().type->title);
     m_quorumRow->setVisible(isHBase);
-    m_masterRow->setVisible(isHBase);
+    m_hbaseMasterRow->setVisible(isHBase);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
-    // Issues whose fields are currently hidden are shown below the table of hosts.
+    // Issues of the settings in `keys` are shown below the hosts table, because no form row shows
+    // them.
     QStringList keys{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         keys.append(u"eventStore"_s);
     else if (!hasHdfs)
         keys.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
-    m_issues->setKeyPrefixes(keys);
+    m_issueStrip->setKeyPrefixes(keys);
     m_form->load(plan);
 }
 
 void EventStorePage::keyPressEvent(QKeyEvent *event)
 {
-    // A paste that no input field handles goes to the table of hosts.
+    // If the user pastes outside a text field, add the clipboard's host names to the hosts table.
     if (event->matches(QKeySequence::Paste))
         m_hostsPanel->paste();
     else
@@ -121,43 +123,45 @@ void EventStorePage::addCards()
 void EventStorePage::addQuorumRow()
 {
     m_quorumRow = m_form->addRow();
-    auto *quorum = new QLineEdit;
-    quorum->setObjectName(u"zookeeperQuorumEdit"_s);
-    quorum->installEventFilter(m_hostsPanel);
-    setHelp(*quorum, tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
-                        "hosts with commas."));
+    auto *quorumEdit = new QLineEdit;
+    quorumEdit->setObjectName(u"zookeeperQuorumEdit"_s);
+    quorumEdit->installEventFilter(m_hostsPanel);
+    setHelp(*quorumEdit,
+            tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
+               "hosts with commas."));
     // Leave the user's text as typed while it lists the same hosts as the plan, so that reloading
     // the form does not reformat it during typing.
-    m_quorumRow->addField(tr("&ZooKeeper quorum"), quorum, u"eventStore/zookeeperQuorum"_s,
-                          kFullWidth, [quorum](const ClusterPlan &plan) {
-                              const QSignalBlocker blocker(quorum);
+    m_quorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit, u"eventStore/zookeeperQuorum"_s,
+                          kFullWidth, [quorumEdit](const ClusterPlan &plan) {
+                              const QSignalBlocker blocker(quorumEdit);
                               const QStringList &hosts = plan.eventStore.zookeeperQuorum;
-                              if (namesFromText(quorum->text()) != hosts)
-                                  quorum->setText(hosts.join(u", "_s));
+                              if (splitHostNames(quorumEdit->text()) != hosts)
+                                  quorumEdit->setText(hosts.join(u", "_s));
                           });
-    connect(quorum, &QLineEdit::textChanged, this, [this](const QString &text) {
+    connect(quorumEdit, &QLineEdit::textChanged, this, [this](const QString &text) {
         session().update(
             tr("change of the ZooKeeper quorum"),
-            [&text](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum = namesFromText(text); },
+            [&text](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum = splitHostNames(text); },
             u"eventStore/zookeeperQuorum"_s);
     });
-    connect(quorum, &QLineEdit::editingFinished, this, [this, quorum] {
-        session().endMerge();
-        quorum->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
+    connect(quorumEdit, &QLineEdit::editingFinished, this, [this, quorumEdit] {
+        session().endUndoMerging();
+        quorumEdit->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
     });
     m_quorumRow->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
 }
 
 void EventStorePage::addHBaseRows()
 {
-    m_masterRow = m_form->addRow();
-    m_masterRow->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
-                              .objectName = u"hbaseMasterEdit"_s,
-                              .width = kHostWidth,
-                              .placeholder = u"hbase1.example.com:60000"_s});
+    m_hbaseMasterRow = m_form->addRow();
+    m_hbaseMasterRow->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
+                                   .objectName = u"hbaseMasterEdit"_s,
+                                   .width = kHostWidth,
+                                   .placeholder = u"hbase1.example.com:60000"_s});
     m_hdfsRow = m_form->addRow();
     m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostWidth});
-    m_hdfsRow->addLineEdit({u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidth});
+    m_hdfsRow->addLineEdit(
+        {u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidthChars});
     m_hdfsRow->setExplanation(tr("The folder where the Hadoop hosts keep HDFS data."));
 }
 

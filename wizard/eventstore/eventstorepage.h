@@ -40,11 +40,11 @@ private:
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_quorumRow = nullptr;
-    FormRow *m_masterRow = nullptr;
+    FormRow *m_hbaseMasterRow = nullptr;
     FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
     HostsPanel *m_hostsPanel;
-    IssueStrip *m_issues;
+    IssueStrip *m_issueStrip;
     ConnectionPanel *m_connectionTestPanel = nullptr;
 };
 

@@ -31,7 +31,7 @@ bool usesHdfs(const ProductProfile *profile)
     return profile != nullptr && profile->traits.hasAnalyticsFileSystem;
 }
 
-QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs)
+QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
 {
     const EventStorePlan &store = plan.eventStore;
     QList<HadoopHost> hosts;
@@ -40,29 +40,29 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs)
     for (const QString &name : store.zookeeperQuorum)
         addHostService(hosts, name.trimmed(), Text::tr("ZooKeeper"));
     addHostService(hosts, hostOf(store.hbaseMaster.trimmed()), Text::tr("HBase master"));
-    if (withHdfs)
+    if (includeNameNode)
         addHostService(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
     return hosts;
 }
 
-QStringList missingHostNames(const ClusterPlan &plan, bool withHdfs)
+QStringList unlistedHadoopHostNames(const ClusterPlan &plan, bool includeNameNode)
 {
     QStringList missing;
-    for (const HadoopHost &host : hadoopHosts(plan, withHdfs)) {
-        const bool isListed =
+    for (const HadoopHost &host : hadoopHosts(plan, includeNameNode)) {
+        const bool isInHostsTable =
             std::ranges::find(plan.hosts, host.name, &HostEntry::name) != plan.hosts.end();
-        if (!isListed && !isIpv4(host.name) && isHostName(host.name))
+        if (!isInHostsTable && !isIpv4(host.name) && isHostName(host.name))
             missing.append(host.name);
     }
     return missing;
 }
 
-QList<HostEntry> hostsFromText(const QString &text)
+QList<HostEntry> parseHostEntries(const QString &text)
 {
     QList<HostEntry> hosts;
     for (const QString &line : text.split(u'\n')) {
-        const QStringList words = namesFromText(line.section(u'#', 0, 0));
-        const bool isAddressFirst = isIpv4(words.value(0));
+        const QStringList words = splitHostNames(line.section(u'#', 0, 0));
+        const bool startsWithIpAddress = isIpv4(words.value(0));
         QString address;
         QStringList names;
         const auto addPendingHostNames = [&] {
@@ -77,10 +77,10 @@ QList<HostEntry> hostsFromText(const QString &text)
                 names.append(word);
                 continue;
             }
-            if (isAddressFirst)
+            if (startsWithIpAddress)
                 addPendingHostNames();
             address = word;
-            if (!isAddressFirst)
+            if (!startsWithIpAddress)
                 addPendingHostNames();
         }
         addPendingHostNames(); // Add the names that follow the last address.
@@ -88,7 +88,7 @@ QList<HostEntry> hostsFromText(const QString &text)
     return hosts;
 }
 
-QStringList namesFromText(const QString &text)
+QStringList splitHostNames(const QString &text)
 {
     static const QRegularExpression separators(u"[\\s,;]+"_s);
     return text.split(separators, Qt::SkipEmptyParts);

@@ -21,21 +21,21 @@ struct HadoopHost {
 /// Returns whether the product keeps its index files in HDFS. Returns false if `profile` is null.
 bool usesHdfs(const ProductProfile *profile);
 
-/// Returns the ZooKeeper hosts, the HBase master and, if `withHdfs` is true, the NameNode, without
-/// duplicates. Returns an empty list if the events are stored in a database.
-QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs);
+/// Returns the ZooKeeper hosts, the HBase master and, if `includeNameNode` is true, the NameNode,
+/// without duplicates. Returns an empty list if the events are stored in a database.
+QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode);
 
 /// Returns the ZooKeeper, HBase and HDFS host names for which the plan's hosts table has no entry
 /// yet. IP addresses and invalid names are skipped.
-QStringList missingHostNames(const ClusterPlan &plan, bool withHdfs);
+QStringList unlistedHadoopHostNames(const ClusterPlan &plan, bool includeNameNode);
 
 /// Parses the lines of a hosts file, or spreadsheet rows with names and addresses in either order.
 ///
 /// A line may contain several names and several IPv4 addresses. Comments, loopback addresses and
 /// lines that lack a name or an address are skipped.
-QList<HostEntry> hostsFromText(const QString &text);
+QList<HostEntry> parseHostEntries(const QString &text);
 
 /// Splits `text` into names at white space, commas and semicolons.
-QStringList namesFromText(const QString &text);
+QStringList splitHostNames(const QString &text);
 
 } // namespace das

@@ -27,18 +27,18 @@ HostsModel::HostsModel(PlanSession &session, QObject *parent)
 
 bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int role)
 {
-    if (!index.isValid() || role != Qt::EditRole || index.column() == UsedAsColumn)
+    if (!index.isValid() || role != Qt::EditRole || index.column() == ServicesColumn)
         return false;
-    const auto field = index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
+    const auto editedMember = index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
     m_session.update(tr("change of a host"), [&](ClusterPlan &plan) {
-        plan.hosts[index.row()].*field = value.toString().trimmed();
+        plan.hosts[index.row()].*editedMember = value.toString().trimmed();
     });
     return true;
 }
 
-QStringList HostsModel::missingNames() const
+QStringList HostsModel::unlistedHostNames() const
 {
-    return missingHostNames(m_session.plan(), usesHdfs(m_session.profile()));
+    return unlistedHadoopHostNames(m_session.plan(), usesHdfs(m_session.profile()));
 }
 
 void HostsModel::addHosts(const QStringList &names)
@@ -50,15 +50,15 @@ void HostsModel::addHosts(const QStringList &names)
                      });
 }
 
-void HostsModel::merge(const QList<HostEntry> &hosts)
+void HostsModel::addOrUpdateHosts(const QList<HostEntry> &hosts)
 {
     m_session.update(tr("pasted hosts"), [&hosts](ClusterPlan &plan) {
         for (const HostEntry &host : hosts) {
-            const auto existing = std::ranges::find(plan.hosts, host.name, &HostEntry::name);
-            if (existing == plan.hosts.end())
+            const auto existingHost = std::ranges::find(plan.hosts, host.name, &HostEntry::name);
+            if (existingHost == plan.hosts.end())
                 plan.hosts.append(host);
             else
-                existing->address = host.address;
+                existingHost->address = host.address;
         }
     });
 }

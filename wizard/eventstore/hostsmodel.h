@@ -12,17 +12,17 @@ class HostsModel : public RowsModel<HadoopHost> {
     Q_OBJECT
 
 public:
-    enum Column : quint8 { NameColumn, AddressColumn, UsedAsColumn };
+    enum Column : quint8 { NameColumn, AddressColumn, ServicesColumn };
 
     explicit HostsModel(PlanSession &session, QObject *parent = nullptr);
 
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
     /// Returns the names of the ZooKeeper, HBase master and NameNode hosts that have no row.
-    QStringList missingNames() const;
+    QStringList unlistedHostNames() const;
     void addHosts(const QStringList &names);
     /// Adds `hosts` to the plan. A host that is already listed gets the new address.
-    void merge(const QList<HostEntry> &hosts);
+    void addOrUpdateHosts(const QList<HostEntry> &hosts);
     void removeHosts(const QList<int> &rowNumbers);
 
 private:

@@ -26,7 +26,7 @@ namespace {
 constexpr int kMinHostRows = 3;
 constexpr int kMaxHostRows = 6;
 /// The table height, in rows, that fits the "No host names" placeholder.
-constexpr int kPlaceholderRows = 4;
+constexpr int kEmptyStateHeightRows = 4;
 
 } // namespace
 
@@ -45,7 +45,7 @@ HostsPanel::HostsPanel(PlanSession &session)
         u"server"_s, tr("No host names"),
         tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
         m_table->viewport());
-    connect(m_table, &PlanTable::removeRequested, this, &HostsPanel::removeSelected);
+    connect(m_table, &PlanTable::removeRequested, this, &HostsPanel::removeSelectedHosts);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &HostsPanel::updateControls);
     connect(&session, &PlanSession::planChanged, this, &HostsPanel::updateControls);
@@ -80,17 +80,18 @@ QWidget *HostsPanel::makeButtons()
 {
     auto *buttons = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(buttons);
-    QPushButton *add = newButton(tr("&Add host"), u"addHostButton"_s, u"add"_s);
-    m_addMissingButton = newButton({}, u"addMissingHostsButton"_s, u"fill"_s);
+    QPushButton *addHostButton = newButton(tr("&Add host"), u"addHostButton"_s, u"add"_s);
+    m_addMissingHostsButton = newButton({}, u"addMissingHostsButton"_s, u"fill"_s);
     QPushButton *pasteButton = newButton(tr("Pas&te"), u"pasteHostsButton"_s, u"paste"_s);
     pasteButton->setToolTip(
         tr("Paste lines of a hosts file, or names and addresses from a spreadsheet"));
     m_removeButton = newButton(tr("&Remove"), u"removeHostButton"_s, u"remove"_s);
-    connect(add, &QPushButton::clicked, this, &HostsPanel::addHost);
-    connect(m_addMissingButton, &QPushButton::clicked, this, &HostsPanel::addMissingHosts);
+    connect(addHostButton, &QPushButton::clicked, this, &HostsPanel::addHost);
+    connect(m_addMissingHostsButton, &QPushButton::clicked, this, &HostsPanel::addMissingHosts);
     connect(pasteButton, &QPushButton::clicked, this, &HostsPanel::paste);
-    connect(m_removeButton, &QPushButton::clicked, this, &HostsPanel::removeSelected);
-    for (QPushButton *button : {add, m_addMissingButton, pasteButton, m_removeButton})
+    connect(m_removeButton, &QPushButton::clicked, this, &HostsPanel::removeSelectedHosts);
+    for (QPushButton *button :
+         {addHostButton, m_addMissingHostsButton, pasteButton, m_removeButton})
         layout->addWidget(button);
     layout->addStretch(1);
     return buttons;
@@ -108,7 +109,7 @@ void HostsPanel::addHost()
 void HostsPanel::addMissingHosts()
 {
     const int row = m_model->rowCount();
-    m_model->addHosts(m_model->missingNames());
+    m_model->addHosts(m_model->unlistedHostNames());
     const QModelIndex address = m_model->index(row, HostsModel::AddressColumn);
     m_table->setCurrentIndex(address);
     m_table->setFocus(Qt::OtherFocusReason);
@@ -117,10 +118,10 @@ void HostsPanel::addMissingHosts()
 
 void HostsPanel::paste()
 {
-    const QList<HostEntry> hosts = hostsFromText(QGuiApplication::clipboard()->text());
+    const QList<HostEntry> hosts = parseHostEntries(QGuiApplication::clipboard()->text());
     if (hosts.isEmpty())
         return;
-    m_model->merge(hosts);
+    m_model->addOrUpdateHosts(hosts);
     focusHost(hosts.first().name);
 }
 
@@ -128,34 +129,34 @@ bool HostsPanel::eventFilter(QObject * /*watched*/, QEvent *event)
 {
     const bool isPaste = event->type() == QEvent::KeyPress &&
                          static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste);
-    if (!isPaste || hostsFromText(QGuiApplication::clipboard()->text()).isEmpty())
+    if (!isPaste || parseHostEntries(QGuiApplication::clipboard()->text()).isEmpty())
         return false;
     paste();
     return true;
 }
 
-void HostsPanel::removeSelected()
+void HostsPanel::removeSelectedHosts()
 {
     QSet<int> selectedRowNumbers;
     for (const QModelIndex &index : m_table->selectionModel()->selectedIndexes())
         selectedRowNumbers.insert(index.row());
     if (selectedRowNumbers.isEmpty())
         return;
-    const int first = *std::ranges::min_element(selectedRowNumbers);
+    const int firstRemovedRow = *std::ranges::min_element(selectedRowNumbers);
     m_model->removeHosts({selectedRowNumbers.cbegin(), selectedRowNumbers.cend()});
-    const int next = std::min(first, m_model->rowCount() - 1);
-    m_table->setCurrentIndex(m_model->index(next, HostsModel::NameColumn));
+    const int rowToSelect = std::min(firstRemovedRow, m_model->rowCount() - 1);
+    m_table->setCurrentIndex(m_model->index(rowToSelect, HostsModel::NameColumn));
 }
 
 void HostsPanel::updateControls()
 {
-    const auto missing = static_cast<int>(m_model->missingNames().size());
-    m_addMissingButton->setText(tr("Add %n &missing names", nullptr, missing));
-    m_addMissingButton->setVisible(missing > 0);
+    const auto unlistedHostCount = static_cast<int>(m_model->unlistedHostNames().size());
+    m_addMissingHostsButton->setText(tr("Add %n &missing names", nullptr, unlistedHostCount));
+    m_addMissingHostsButton->setVisible(unlistedHostCount > 0);
     m_removeButton->setEnabled(m_table->selectionModel()->hasSelection());
     const bool isEmpty = m_model->rowCount() == 0;
     m_emptyState->setVisible(isEmpty);
-    m_table->setVisibleRowRange(isEmpty ? kPlaceholderRows : kMinHostRows, kMaxHostRows);
+    m_table->setVisibleRowRange(isEmpty ? kEmptyStateHeightRows : kMinHostRows, kMaxHostRows);
 }
 
 } // namespace das

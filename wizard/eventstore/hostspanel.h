@@ -31,13 +31,13 @@ private:
     QWidget *makeButtons();
     void addHost();
     void addMissingHosts();
-    void removeSelected();
+    void removeSelectedHosts();
     void updateControls();
 
     HostsModel *m_model;
     PlanTable *m_table;
     EmptyState *m_emptyState;
-    QPushButton *m_addMissingButton = nullptr;
+    QPushButton *m_addMissingHostsButton = nullptr;
     QPushButton *m_removeButton = nullptr;
 };
 

@@ -100,9 +100,9 @@ StepStatus NodesPage::status() const
 
 bool NodesPage::focusField(const QString &planKey)
 {
-    if (!isUnder(planKey, keyPrefixes()))
+    if (!matchesAnyKeyPrefix(planKey, keyPrefixes()))
         return false;
-    if (isUnder(planKey, kAdvancedKeys)) {
+    if (matchesAnyKeyPrefix(planKey, kAdvancedKeys)) {
         m_tabs->setCurrentIndex(kAdvancedTab);
         return PlanPage::focusField(planKey);
     }

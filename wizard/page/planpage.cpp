@@ -57,7 +57,8 @@ QList<Issue> PlanPage::pageIssues() const
 QList<Issue> PlanPage::missingValueIssues() const
 {
     QList<Issue> missing = m_session.missingValueIssues();
-    missing.removeIf([this](const Issue &issue) { return !isUnder(issue.where, m_keyPrefixes); });
+    missing.removeIf(
+        [this](const Issue &issue) { return !matchesAnyKeyPrefix(issue.where, m_keyPrefixes); });
     return missing;
 }
 

@@ -12,16 +12,17 @@ namespace das {
 
 HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m_session(session)
 {
-    m_scanDelay.setSingleShot(true);
-    m_scanDelay.setInterval(500ms);
-    connect(&m_scanDelay, &QTimer::timeout, this, &HomeWatch::startScan);
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_watcher.isCanceled())
-            m_session.setHomeAndJarSurveys(m_watcher.result().homes, m_watcher.result().jars);
+    m_scanDelayTimer.setSingleShot(true);
+    m_scanDelayTimer.setInterval(500ms);
+    connect(&m_scanDelayTimer, &QTimer::timeout, this, &HomeWatch::startScan);
+    connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_scanWatcher.isCanceled())
+            m_session.setHomeAndJarSurveys(m_scanWatcher.result().homes,
+                                           m_scanWatcher.result().jars);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
-    connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleScanIfChanged);
-    scheduleScanIfChanged();
+    connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleScanIfPlanChanged);
+    scheduleScanIfPlanChanged();
 }
 
 JarSearchPaths HomeWatch::pathsToScan() const
@@ -39,24 +40,26 @@ JarSearchPaths HomeWatch::pathsToScan() const
     return places;
 }
 
-void HomeWatch::scheduleScanIfChanged()
+void HomeWatch::scheduleScanIfPlanChanged()
 {
-    if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_product)
-        m_scanDelay.start();
+    if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_lastScannedProductId)
+        m_scanDelayTimer.start();
 }
 
 void HomeWatch::startScan()
 {
-    const QString downloads = QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
-    if (m_downloadsWatcher == nullptr && QFileInfo(downloads).isDir()) {
-        m_downloadsWatcher = new QFileSystemWatcher({downloads}, this);
-        connect(m_downloadsWatcher, &QFileSystemWatcher::directoryChanged, &m_scanDelay,
+    const QString downloadsFolder =
+        QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
+    if (m_downloadsWatcher == nullptr && QFileInfo(downloadsFolder).isDir()) {
+        m_downloadsWatcher = new QFileSystemWatcher({downloadsFolder}, this);
+        connect(m_downloadsWatcher, &QFileSystemWatcher::directoryChanged, &m_scanDelayTimer,
                 qOverload<>(&QTimer::start));
     }
     m_lastScannedPaths = pathsToScan();
-    m_product = m_session.plan().product;
-    m_watcher.setFuture({}); // Discard the result of an earlier scan that is still running.
-    m_watcher.setFuture(QtConcurrent::run([places = *m_lastScannedPaths, product = m_product] {
+    m_lastScannedProductId = m_session.plan().product;
+    m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
+    m_scanWatcher.setFuture(QtConcurrent::run([places = *m_lastScannedPaths,
+                                               product = m_lastScannedProductId] {
         return PackSurveys{
             .source = {}, .homes = surveyHomes(places.homes, product), .jars = surveyJars(places)};
     }));

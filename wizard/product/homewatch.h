@@ -26,19 +26,19 @@ public:
 
 private:
     JarSearchPaths pathsToScan() const;
-    void scheduleScanIfChanged();
+    void scheduleScanIfPlanChanged();
     void startScan();
 
     PlanSession &m_session;
-    QTimer m_scanDelay; ///< Delays the scan until the user pauses typing.
+    QTimer m_scanDelayTimer; ///< Delays the scan until the user pauses typing.
     /// The jar, product pack and installation folder paths that the latest scan examined.
     std::optional<JarSearchPaths> m_lastScannedPaths;
     /// The plan's product ID at the latest scan. It is used for installation folders whose version
     /// cannot be detected from their files.
-    QString m_product;
+    QString m_lastScannedProductId;
     /// Delivers the result of the background scan, which covers the installation folders and jars
     /// but not the product pack.
-    QFutureWatcher<PackSurveys> m_watcher;
+    QFutureWatcher<PackSurveys> m_scanWatcher;
     /// Watches the Downloads folder for new jars. The watcher is not created until the first scan,
     /// so that the window opens sooner.
     QFileSystemWatcher *m_downloadsWatcher = nullptr;

@@ -17,16 +17,17 @@ JarButton::JarButton(PlanPage &page, PlanSession &session)
 {
     setObjectName(u"downloadJarsButton"_s);
     setAutoDefault(false);
-    connect(this, &QPushButton::clicked, this, &JarButton::startOrCancel);
+    connect(this, &QPushButton::clicked, this, &JarButton::startOrCancelDownloads);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, &JarButton::refresh);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &JarButton::onDownloadsFinished);
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_watcher.cancel();
-        m_manualDownloads.clear();
+        m_manualDownloadFileNames.clear();
     });
     for (const auto changed : {&PlanSession::planChanged, &PlanSession::issuesChanged}) {
         connect(&session, changed, this, &JarButton::refresh);
-        connect(&session, changed, this, &JarButton::addManualDownloads, Qt::QueuedConnection);
+        connect(&session, changed, this, &JarButton::addManuallyDownloadedJars,
+                Qt::QueuedConnection);
     }
     refresh();
 }
@@ -36,12 +37,12 @@ JarButton::~JarButton()
     m_watcher.cancel();
 }
 
-void JarButton::startOrCancel()
+void JarButton::startOrCancelDownloads()
 {
     if (m_watcher.isRunning())
         return m_watcher.cancel();
-    m_requestedJars = missingJars(m_session.plan(), m_session.packs());
-    m_watcher.setFuture(QtConcurrent::run([jars = m_requestedJars](
+    m_jarsBeingDownloaded = missingJars(m_session.plan(), m_session.packs());
+    m_watcher.setFuture(QtConcurrent::run([jars = m_jarsBeingDownloaded](
                                               QPromise<Result<QString>> &promise) {
         for (const JarSource &jar : jars) {
             if (!promise.isCanceled())
@@ -59,16 +60,16 @@ void JarButton::onDownloadsFinished()
     QStringList paths;
     QStringList failureMessages;
     QStringList downloadPageUrls;
-    for (int i = 0; i < m_requestedJars.size(); ++i) {
+    for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
         const Result<QString> path = m_watcher.resultAt(i);
-        const JarSource manualDownloadSource = manualDownloadFor(m_requestedJars[i]);
+        const JarSource manualDownloadSource = manualDownloadFor(m_jarsBeingDownloaded[i]);
         if (path) {
             paths.append(*path);
         } else if (!downloadPageUrls.contains(manualDownloadSource.page)) {
             failureMessages.append(Error{path.error().message, manualDownloadSource.name}.text() +
                                    u'\n' + manualDownloadSource.page);
             downloadPageUrls.append(manualDownloadSource.page);
-            m_manualDownloads.append(manualDownloadSource.name);
+            m_manualDownloadFileNames.append(manualDownloadSource.name);
         }
     }
     addJarsToPlan(paths);
@@ -97,11 +98,11 @@ void JarButton::addJarsToPlan(const QStringList &paths)
     });
 }
 
-void JarButton::addManualDownloads()
+void JarButton::addManuallyDownloadedJars()
 {
     QStringList paths;
     for (const JarSurvey &jar : m_session.packs().jars.discovered) {
-        if (m_manualDownloads.removeAll(jar.name()) > 0)
+        if (m_manualDownloadFileNames.removeAll(jar.name()) > 0)
             paths.append(jar.path);
     }
     if (!paths.isEmpty())
@@ -117,7 +118,7 @@ void JarButton::refresh()
     setIcon(das::icon(isRunning ? u"running"_s : u"down"_s));
     setText(isRunning ? tr("Cancel (%1 of %2 done)")
                             .arg(m_watcher.future().resultCount())
-                            .arg(m_requestedJars.size())
+                            .arg(m_jarsBeingDownloaded.size())
                       : tr("Download jars"));
 }
 

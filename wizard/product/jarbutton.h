@@ -22,17 +22,18 @@ public:
     ~JarButton() override;
 
 private:
-    void startOrCancel();
+    void startOrCancelDownloads();
     void onDownloadsFinished();
     void addJarsToPlan(const QStringList &paths);
-    void addManualDownloads();
+    void addManuallyDownloadedJars();
     void refresh();
 
     PlanPage &m_page;
     PlanSession &m_session;
     /// The jars being downloaded from Maven, in the same order as the results of m_watcher.
-    QList<JarSource> m_requestedJars;
-    QStringList m_manualDownloads; ///< The file names of the jars that the user downloads manually.
+    QList<JarSource> m_jarsBeingDownloaded;
+    QStringList
+        m_manualDownloadFileNames; ///< The file names of the jars that the user downloads manually.
     QFutureWatcher<Result<QString>> m_watcher;
 };
 

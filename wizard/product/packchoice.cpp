@@ -34,24 +34,24 @@ const QString kPackUndoMergeKey = u"source"_s;
 PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_session(session)
 {
     auto *column = newLayout<QVBoxLayout>(this, 0);
-    column->addLayout(newPathRow());
+    column->addLayout(createPackPathRow());
     m_view = new PackView;
     connect(m_view, &PackView::productChosen, this, &PackChoice::setPlanProduct);
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_watcher.isCanceled())
-            onInspectionFinished(m_watcher.result());
+    connect(&m_inspectionWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_inspectionWatcher.isCanceled())
+            onInspectionFinished(m_inspectionWatcher.result());
     });
     column->addWidget(m_view);
-    m_typingDelay.setSingleShot(true);
-    m_typingDelay.setInterval(300ms);
-    connect(&m_typingDelay, &QTimer::timeout, this, &PackChoice::inspectIfPathChanged);
-    m_readingMessageDelay.setSingleShot(true);
-    m_readingMessageDelay.setInterval(400ms);
-    connect(&m_readingMessageDelay, &QTimer::timeout, this,
-            [this] { m_view->showReading(m_inspectedPath); });
+    m_typingDelayTimer.setSingleShot(true);
+    m_typingDelayTimer.setInterval(300ms);
+    connect(&m_typingDelayTimer, &QTimer::timeout, this, &PackChoice::inspectIfPathChanged);
+    m_readingMessageTimer.setSingleShot(true);
+    m_readingMessageTimer.setInterval(400ms);
+    connect(&m_readingMessageTimer, &QTimer::timeout, this,
+            [this] { m_view->showReadingMessage(m_inspectedPath); });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_isOpeningPlan = true; });
     const auto onPlanChanged = [this] {
-        if (!m_typingDelay.isActive())
+        if (!m_typingDelayTimer.isActive())
             inspectIfPathChanged();
         m_isOpeningPlan = false;
     };
@@ -92,19 +92,19 @@ void PackChoice::load(const ClusterPlan &plan)
         const QSignalBlocker blocker(m_pathEdit);
         m_pathEdit->setText(plan.source);
     }
-    if (!m_typingDelay.isActive())
+    if (!m_typingDelayTimer.isActive())
         inspectIfPathChanged();
-    showState();
+    showInspectionState();
 }
 
-QLayout *PackChoice::newPathRow()
+QLayout *PackChoice::createPackPathRow()
 {
     m_pathEdit = new QLineEdit;
     m_pathEdit->setObjectName(u"sourceEdit"_s);
     setHelp(*m_pathEdit,
             tr("The product pack as downloaded, in the version that runs on the nodes."));
-    // Refuse drops, so that a dropped file is chosen as the product pack instead of being inserted
-    // as text.
+    // Let the parent widget handle a dropped file and select it as the product pack. The line edit
+    // would only insert the file's URL as text.
     m_pathEdit->setAcceptDrops(false);
     m_statusIcon = m_pathEdit->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
     m_statusIcon->setVisible(false);
@@ -112,12 +112,12 @@ QLayout *PackChoice::newPathRow()
     m_pathEdit->setMinimumWidth(Grid(this).chars(24));
     connect(m_pathEdit, &QLineEdit::textChanged, this, &PackChoice::onPathTyped);
     connect(m_pathEdit, &QLineEdit::editingFinished, this, [this] {
-        if (m_typingDelay.isActive())
+        if (m_typingDelayTimer.isActive())
             inspectIfPathChanged();
         // Replace a leading "~" with the home directory, because "~" would mean a different folder
         // if another user opened the plan.
         if (plan().source.startsWith(u'~'))
-            setSource(m_session.resolvePath(plan().source));
+            setPackPath(m_session.resolvePath(plan().source));
     });
     auto *label = new QLabel(tr("Product &pack"));
     label->setBuddy(m_pathEdit);
@@ -168,9 +168,9 @@ void PackChoice::useSamplePack()
 
 void PackChoice::choose(const QString &path)
 {
-    m_session.endMerge();
+    m_session.endUndoMerging();
     m_inspectedPath.clear(); // Force a new inspection, even if the path is unchanged.
-    setSource(QDir::cleanPath(path));
+    setPackPath(QDir::cleanPath(path));
     inspectIfPathChanged();
     m_pathEdit->setFocus(Qt::OtherFocusReason);
 }
@@ -178,11 +178,11 @@ void PackChoice::choose(const QString &path)
 void PackChoice::onPathTyped(const QString &text)
 {
     const QUrl url(text);
-    m_typingDelay.start();
-    setSource(url.isLocalFile() ? url.toLocalFile() : text);
+    m_typingDelayTimer.start();
+    setPackPath(url.isLocalFile() ? url.toLocalFile() : text);
 }
 
-void PackChoice::setSource(const QString &path)
+void PackChoice::setPackPath(const QString &path)
 {
     m_session.update(
         tr("choice of the product pack"), [&](ClusterPlan &plan) { plan.source = path; },
@@ -191,43 +191,43 @@ void PackChoice::setSource(const QString &path)
 
 void PackChoice::inspectIfPathChanged()
 {
-    m_typingDelay.stop();
+    m_typingDelayTimer.stop();
     const QString path = m_session.resolvePath(plan().source);
     if (path == m_inspectedPath)
         return;
     m_inspectedPath = path;
-    m_shouldSetPlanProduct = !m_isOpeningPlan;
+    m_shouldAdoptPackProduct = !m_isOpeningPlan;
     inspect();
 }
 
 void PackChoice::inspect()
 {
     m_inspection.reset();
-    m_session.setSourceSurvey(std::nullopt);
+    m_session.setProductPackSurvey(std::nullopt);
     m_displayedPathAndProduct.clear();
-    m_watcher.setFuture({}); // Discard the result of an inspection that is still running.
+    m_inspectionWatcher.setFuture({}); // Discard the result of an inspection that is still running.
     if (m_inspectedPath.isEmpty()) {
-        m_readingMessageDelay.stop();
-        showState();
+        m_readingMessageTimer.stop();
+        showInspectionState();
     } else {
-        m_readingMessageDelay.start();
-        m_watcher.setFuture(QtConcurrent::run(inspectPack, m_inspectedPath,
-                                              m_shouldSetPlanProduct ? QString() : plan().product));
+        m_readingMessageTimer.start();
+        m_inspectionWatcher.setFuture(QtConcurrent::run(
+            inspectPack, m_inspectedPath, m_shouldAdoptPackProduct ? QString() : plan().product));
     }
     emit m_page.statusChanged();
 }
 
 void PackChoice::onInspectionFinished(const PackInspection &inspection)
 {
-    m_readingMessageDelay.stop();
+    m_readingMessageTimer.stop();
     m_inspection = inspection;
-    if (m_shouldSetPlanProduct && inspection.profile != nullptr) {
+    if (m_shouldAdoptPackProduct && inspection.profile != nullptr) {
         setPlanProduct(inspection.profile->id);
-        m_session.endMerge();
-        m_shouldSetPlanProduct = false;
+        m_session.endUndoMerging();
+        m_shouldAdoptPackProduct = false;
     }
-    m_session.setSourceSurvey(inspection.survey);
-    showState();
+    m_session.setProductPackSurvey(inspection.survey);
+    showInspectionState();
     emit m_page.statusChanged();
 }
 
@@ -236,36 +236,38 @@ void PackChoice::setPlanProduct(const QString &id)
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kPackUndoMergeKey);
-    if (!m_inspection->candidates.isEmpty()) {
-        m_shouldSetPlanProduct = false;
+    if (!m_inspection->candidateProductIds.isEmpty()) {
+        m_shouldAdoptPackProduct = false;
         inspect();
     }
 }
 
-void PackChoice::showState()
+void PackChoice::showInspectionState()
 {
     m_statusIcon->setVisible(m_inspection.has_value());
     if (m_inspection) {
         const bool isRecognised = m_inspection->profile != nullptr;
-        const bool isMissing = !m_inspection->survey;
-        m_statusIcon->setIcon(icon(isRecognised ? u"ok"_s : isMissing ? u"warning"_s : u"error"_s));
+        const bool isPackMissing = !m_inspection->survey;
+        m_statusIcon->setIcon(icon(isRecognised    ? u"ok"_s
+                                   : isPackMissing ? u"warning"_s
+                                                   : u"error"_s));
         m_statusIcon->setText(isRecognised ? tr("Detected pack") : m_inspection->problem.message);
         m_pathEdit->setAccessibleDescription(m_statusIcon->text());
     }
-    showPack();
+    updatePackView();
     m_sampleButton->setVisible(m_inspection ? !m_inspection->survey : m_inspectedPath.isEmpty());
 }
 
-QList<Issue> PackChoice::notices() const
+QList<Issue> PackChoice::packIssues() const
 {
-    QList<Issue> notices = m_session.issuesUnder({u"source"_s});
+    QList<Issue> packIssues = m_session.issuesUnder({u"source"_s});
     // Leave out the issue that the pack and the plan have different product versions, because
     // PackView shows it in a separate panel with a button to fix it.
-    notices.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
-    return notices;
+    packIssues.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
+    return packIssues;
 }
 
-void PackChoice::showPack()
+void PackChoice::updatePackView()
 {
     const QString pathAndProduct = m_inspection ? m_inspectedPath + u' ' + plan().product
                                    : m_inspectedPath.isEmpty() ? u"-"_s
@@ -274,7 +276,7 @@ void PackChoice::showPack()
         return;
     m_displayedPathAndProduct = pathAndProduct;
     if (m_inspection)
-        m_view->showInspection(*m_inspection, plan().product, notices());
+        m_view->showInspection(*m_inspection, plan().product, packIssues());
     else if (m_inspectedPath.isEmpty())
         m_view->clear();
 }

@@ -36,10 +36,10 @@ public:
     QString reasonNotReady() const;
 
 private:
-    QLayout *newPathRow();
+    QLayout *createPackPathRow();
     /// Sets the path of the product pack in the plan. If the plan's product version changes as a
     /// result, both changes form one undo step.
-    void setSource(const QString &path);
+    void setPackPath(const QString &path);
     const ClusterPlan &plan() const { return m_session.plan(); }
     void chooseFile();
     void chooseFolder();
@@ -50,10 +50,10 @@ private:
     void inspect();
     void onInspectionFinished(const PackInspection &inspection);
     void setPlanProduct(const QString &id);
-    void showState();
+    void showInspectionState();
     /// Returns the issues of the pack that are shown in panels below the path field.
-    QList<Issue> notices() const;
-    void showPack();
+    QList<Issue> packIssues() const;
+    void updatePackView();
 
     PlanPage &m_page;
     PlanSession &m_session;
@@ -62,21 +62,21 @@ private:
     QAction *m_statusIcon = nullptr;
     QPushButton *m_sampleButton = nullptr;
     PackView *m_view = nullptr;
-    QTimer m_typingDelay; ///< Delays the inspection until the user pauses typing.
+    QTimer m_typingDelayTimer; ///< Delays the inspection until the user pauses typing.
     /// Delays the "Reading" message, so that it does not flash up when the pack is read quickly.
-    QTimer m_readingMessageDelay;
+    QTimer m_readingMessageTimer;
     QString m_inspectedPath; ///< The resolved path of the running or latest inspection.
     /// The result for m_inspectedPath; empty while the inspection is running.
     std::optional<PackInspection> m_inspection;
     /// Delivers the result of the background inspection of the pack. Earlier inspections are
     /// ignored.
-    QFutureWatcher<PackInspection> m_watcher;
+    QFutureWatcher<PackInspection> m_inspectionWatcher;
     /// The pack path and product ID that m_view currently shows. The view is rebuilt only if they
     /// change.
     QString m_displayedPathAndProduct;
     /// Whether to switch the plan to the pack's product version once the pack has been inspected.
     /// This is true if the user has just chosen the pack.
-    bool m_shouldSetPlanProduct = false;
+    bool m_shouldAdoptPackProduct = false;
     bool m_isOpeningPlan = true; ///< Whether the pack path comes from a plan that is being opened.
 };
 

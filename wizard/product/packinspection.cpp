@@ -47,13 +47,13 @@ PackInspection unrecognisedPackResult(const QString &path, const RecognisedPack 
                             .severity = Severity::Warning,
                             .message = Text::tr("Which version is this pack?"),
                             .detail = Text::tr("Its files match several versions.")});
-    ambiguousResult.candidates = pack.candidates;
+    ambiguousResult.candidateProductIds = pack.candidates;
     return ambiguousResult;
 }
 
 } // namespace
 
-PackInspection inspectPack(const QString &path, const QString &product)
+PackInspection inspectPack(const QString &path, const QString &assumedProductId)
 {
     if (!QFileInfo::exists(path))
         return {
@@ -67,7 +67,7 @@ PackInspection inspectPack(const QString &path, const QString &product)
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
         return unreadablePackResult(path, pack.error());
-    const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
+    const Result<RecognisedPack> recognisedPack = recognisePack(**pack, assumedProductId);
     if (!recognisedPack)
         return unreadablePackResult(path, recognisedPack.error());
     if (recognisedPack->profile == nullptr)

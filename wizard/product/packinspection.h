@@ -23,14 +23,16 @@ struct PackInspection {
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};
-    QStringList candidates = {}; ///< The IDs of the product versions that match the pack's files.
+    QStringList candidateProductIds =
+        {}; ///< The IDs of the product versions that match the pack's files.
 };
 
 /// Opens the product pack at `path`, detects its product version and summarizes its files.
 ///
-/// `product` is the product ID to assume if the version is ambiguous; it may be empty. A failure is
-/// reported in PackInspection::problem. The function reads files, so call it in a worker thread.
-PackInspection inspectPack(const QString &path, const QString &product);
+/// `assumedProductId` is the product ID to assume if the version is ambiguous; it may be empty. A
+/// failure is reported in PackInspection::problem. The function reads files, so call it in a worker
+/// thread.
+PackInspection inspectPack(const QString &path, const QString &assumedProductId);
 
 /// Returns the product name without the version, such as "WSO2 Data Analytics Server".
 QString productName(const ProductProfile &profile);

@@ -20,14 +20,14 @@ PackView::PackView(QWidget *parent) : QWidget(parent)
     clear();
 }
 
-void PackView::showReading(const QString &path)
+void PackView::showReadingMessage(const QString &path)
 {
     clear();
-    addLine(u"running"_s, tr("Reading %1").arg(QFileInfo(path).fileName()));
+    addLabelWithIcon(u"running"_s, tr("Reading %1").arg(QFileInfo(path).fileName()));
 }
 
-void PackView::showInspection(const PackInspection &inspection, const QString &plannedProduct,
-                              const QList<Issue> &notices)
+void PackView::showInspection(const PackInspection &inspection, const QString &planProductId,
+                              const QList<Issue> &packIssues)
 {
     clear();
     const ProductProfile *profile = inspection.profile;
@@ -35,12 +35,12 @@ void PackView::showInspection(const PackInspection &inspection, const QString &p
         addProblemPanel(inspection);
         setAccessibleName(inspection.problem.message);
     } else {
-        if (plannedProduct != profile->id)
-            addVersionMismatchPanel(*profile, plannedProduct);
-        addLine(u"ok"_s, productName(*profile) + u' ' + productVersion(*profile))
+        if (planProductId != profile->id)
+            addVersionMismatchPanel(*profile, planProductId);
+        addLabelWithIcon(u"ok"_s, productName(*profile) + u' ' + productVersion(*profile))
             ->setObjectName(u"recognisedTitle"_s);
-        for (const Issue &notice : notices)
-            m_layout->addWidget(new IssuePanel(notice));
+        for (const Issue &packIssue : packIssues)
+            m_layout->addWidget(new IssuePanel(packIssue));
         setAccessibleName(tr("%1 detected").arg(profile->title));
     }
     announce(*this, accessibleName());
@@ -50,7 +50,7 @@ void PackView::clear()
 {
     if (m_content != nullptr) {
         m_content->hide();
-        m_content->deleteLater(); // The content may contain the button that is handling a click.
+        m_content->deleteLater(); // Deferred, because one of its buttons may be handling a click.
     }
     m_content = new QWidget;
     m_layout = newLayout<QVBoxLayout>(m_content);
@@ -60,34 +60,35 @@ void PackView::clear()
 void PackView::addProblemPanel(const PackInspection &inspection)
 {
     m_layout->addWidget(new IssuePanel(inspection.problem));
-    for (const QString &id : inspection.candidates) {
-        QPushButton *choice = newButton(profileById(id)->title, u"choose-"_s + id);
+    for (const QString &id : inspection.candidateProductIds) {
+        QPushButton *productButton = newButton(profileById(id)->title, u"choose-"_s + id);
         connect(
-            choice, &QPushButton::clicked, this, [this, id] { emit productChosen(id); },
+            productButton, &QPushButton::clicked, this, [this, id] { emit productChosen(id); },
             Qt::QueuedConnection);
-        m_layout->addWidget(choice, 0, Qt::AlignLeft);
+        m_layout->addWidget(productButton, 0, Qt::AlignLeft);
     }
 }
 
-void PackView::addVersionMismatchPanel(const ProductProfile &pack, const QString &plannedProduct)
+void PackView::addVersionMismatchPanel(const ProductProfile &packProfile,
+                                       const QString &planProductId)
 {
-    const ProductProfile *plannedProfile = profileById(plannedProduct);
-    auto *notice = new IssuePanel(
+    const ProductProfile *planProfile = profileById(planProductId);
+    auto *mismatchPanel = new IssuePanel(
         {.id = {},
          .message = tr("The plan is for %1, but the pack is %2")
-                        .arg(plannedProfile != nullptr ? plannedProfile->title : plannedProduct,
-                             pack.title),
+                        .arg(planProfile != nullptr ? planProfile->title : planProductId,
+                             packProfile.title),
          .detail = tr("Choose another pack, or change the version in the plan."),
-         .fix = {tr("&Use %1").arg(pack.title),
-                 [id = pack.id](ClusterPlan &plan) { plan.product = id; }}});
-    notice->fixButton()->setObjectName(u"useProductButton"_s);
+         .fix = {tr("&Use %1").arg(packProfile.title),
+                 [id = packProfile.id](ClusterPlan &plan) { plan.product = id; }}});
+    mismatchPanel->fixButton()->setObjectName(u"useProductButton"_s);
     connect(
-        notice->fixButton(), &QPushButton::clicked, this,
-        [this, id = pack.id] { emit productChosen(id); }, Qt::QueuedConnection);
-    m_layout->addWidget(notice);
+        mismatchPanel->fixButton(), &QPushButton::clicked, this,
+        [this, id = packProfile.id] { emit productChosen(id); }, Qt::QueuedConnection);
+    m_layout->addWidget(mismatchPanel);
 }
 
-QLabel *PackView::addLine(const QString &iconName, const QString &text)
+QLabel *PackView::addLabelWithIcon(const QString &iconName, const QString &text)
 {
     auto *label = new QLabel(text);
     label->setTextFormat(Qt::PlainText);

@@ -46,7 +46,7 @@ RunbookPage::RunbookPage(PlanSession &session)
             &QPushButton::clicked, this, &RunbookPage::save);
     m_place->addStretch(1);
     body()->addLayout(m_place, 1);
-    const auto recall = [this] { m_done = doneSteps(this->session().filePath()); };
+    const auto recall = [this] { m_done = completedRunbookSteps(this->session().filePath()); };
     connect(&session, &PlanSession::planReplaced, this, recall);
     connect(&session, &PlanSession::fileStateChanged, this, &RunbookPage::remember);
     connect(&DeploymentState::of(session), &DeploymentState::changed, this,
@@ -149,8 +149,8 @@ void RunbookPage::tick(qsizetype index, bool done)
 void RunbookPage::remember() const
 {
     const QString &path = session().filePath();
-    if (!path.isEmpty() && doneSteps(path) != m_done)
-        setDoneSteps(path, m_done);
+    if (!path.isEmpty() && completedRunbookSteps(path) != m_done)
+        setCompletedRunbookSteps(path, m_done);
 }
 
 QWidget *RunbookPage::nothingYet()

@@ -13,11 +13,11 @@ const QString kFileOwnerKey = u"rollout/owner"_s;
 
 QStringList sortedHomeLocations(const ClusterPlan &plan)
 {
-    QStringList homes;
+    QStringList homeLocations;
     for (const NodePlan &node : plan.nodes)
-        homes.append(node.ip + u':' + node.home);
-    homes.sort();
-    return homes;
+        homeLocations.append(node.ip + u':' + node.home);
+    homeLocations.sort();
+    return homeLocations;
 }
 
 } // namespace
@@ -36,7 +36,8 @@ DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_se
 
 bool DeploymentState::isRunning() const
 {
-    return !m_runningHomes.isEmpty() && m_runningHomes == sortedHomeLocations(m_session.plan());
+    return !m_runningNodeLocations.isEmpty() &&
+           m_runningNodeLocations == sortedHomeLocations(m_session.plan());
 }
 
 RolloutAccess DeploymentState::access() const
@@ -59,7 +60,7 @@ void DeploymentState::reload()
 {
     const QList<RolloutRecord> records = rolloutRecords(m_session.plan());
     const bool isRunning = !records.isEmpty() && records.first().isRunning;
-    m_runningHomes = isRunning ? sortedHomeLocations(records.first().plan) : QStringList();
+    m_runningNodeLocations = isRunning ? sortedHomeLocations(records.first().plan) : QStringList();
     emit changed();
 }
 

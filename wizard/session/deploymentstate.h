@@ -34,7 +34,7 @@ private:
 
     PlanSession &m_session;
     /// The sorted "address:installation folder" of each running node. Empty if none is running.
-    QStringList m_runningHomes;
+    QStringList m_runningNodeLocations;
     QString m_sudoPassword;
 };
 

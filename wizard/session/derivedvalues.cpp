@@ -11,7 +11,7 @@ namespace das {
 namespace {
 
 /// Returns the ZooKeeper quorum: the first host name of each address in the hosts table.
-QStringList deriveQuorum(const ClusterPlan &plan)
+QStringList deriveZooKeeperQuorum(const ClusterPlan &plan)
 {
     QStringList addresses;
     QStringList quorum;
@@ -42,7 +42,7 @@ QString deriveHdfsUrl(const ClusterPlan &plan)
                : QString();
 }
 
-QString deriveCommitNode(const ClusterPlan &plan)
+QString deriveSvnCommitNode(const ClusterPlan &plan)
 {
     if (plan.deploymentSync.kind != SyncKind::Svn)
         return {};
@@ -59,9 +59,10 @@ int deriveSparkMasterCount(const ClusterPlan &plan)
     return std::clamp(static_cast<int>(std::ranges::count_if(plan.nodes, isAnalyzer)), 1, 2);
 }
 
-/// Returns the default symbolic link if the analyzers have different installation folders, because
-/// Spark needs one path for all analyzers (facts: spark, symbolic link).
-QString deriveSparkLink(const ClusterPlan &plan)
+/// Returns the default path of Spark's symbolic link if the analyzer nodes have different
+/// installation folders. Spark needs the same path on all analyzer nodes, and the link provides it
+/// (facts: spark, symbolic link).
+QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 {
     return haveDifferentHomes(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
                                                               : QString();
@@ -69,29 +70,31 @@ QString deriveSparkLink(const ClusterPlan &plan)
 
 /// Calls `visit(accessor, derive)` for each cluster-wide setting that can be computed from other
 /// settings, such as the ZooKeeper quorum. A setting may depend on those visited before it.
-void visitClusterValues(const auto &visit)
+void forEachDerivedClusterSetting(const auto &visit)
 {
     visit(
-        [](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; }, deriveQuorum);
+        [](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; },
+        deriveZooKeeperQuorum);
     visit(
         [](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, deriveHbaseMaster);
     visit(
         [](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
     visit(
-        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNode; }, deriveCommitNode);
+        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNode; },
+        deriveSvnCommitNode);
     visit(
         [](auto &plan) -> auto & { return plan.spark.masterCount; }, deriveSparkMasterCount);
     visit(
-        [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkLink);
+        [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkSymbolicLink);
 }
 
 /// Calls `visit(member, derive)` for each node setting that can be computed from other settings,
 /// such as the host name.
-void visitNodeValues(const auto &visit)
+void forEachDerivedNodeSetting(const auto &visit)
 {
     visit(&NodePlan::hostName, [](const ClusterPlan & /*plan*/, const NodePlan &node) {
-        const bool isAddressHostName = isHostName(node.ip) && !isIpv4(node.ip);
-        return isAddressHostName ? node.ip : QString(node.id).replace(u'_', u'-');
+        const bool ipFieldHoldsHostName = isHostName(node.ip) && !isIpv4(node.ip);
+        return ipFieldHoldsHostName ? node.ip : QString(node.id).replace(u'_', u'-');
     });
     visit(&NodePlan::managementHostName,
           [](const ClusterPlan & /*plan*/, const NodePlan &node) { return node.hostName; });
@@ -106,52 +109,53 @@ void fillDerivedValues(ClusterPlan &plan)
 {
     for (NodePlan &node : plan.nodes)
         fillDerivedValues(plan, node);
-    visitClusterValues([&plan](auto accessor, auto derive) {
-        if (accessor(plan) == std::remove_cvref_t<decltype(accessor(plan))>())
-            accessor(plan) = derive(plan);
+    forEachDerivedClusterSetting([&plan](auto accessSetting, auto computeDefault) {
+        if (accessSetting(plan) == std::remove_cvref_t<decltype(accessSetting(plan))>())
+            accessSetting(plan) = computeDefault(plan);
     });
 }
 
 void fillDerivedValues(const ClusterPlan &plan, NodePlan &node)
 {
-    visitNodeValues([&](auto member, auto derive) {
+    forEachDerivedNodeSetting([&](auto member, auto computeDefault) {
         if ((node.*member).isEmpty())
-            node.*member = derive(plan, node);
+            node.*member = computeDefault(plan, node);
     });
 }
 
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths)
 {
-    const bool outgrowsMinimumHa = before.pattern == Pattern::MinimumHa &&
-                                   after.pattern == before.pattern && before.nodes.size() <= 2 &&
-                                   after.nodes.size() > 2;
-    if (const ProductProfile *profile = outgrowsMinimumHa ? profileById(after.product) : nullptr;
+    const bool hasOutgrownTwoNodePattern = before.pattern == Pattern::MinimumHa &&
+                                           after.pattern == before.pattern &&
+                                           before.nodes.size() <= 2 && after.nodes.size() > 2;
+    if (const ProductProfile *profile =
+            hasOutgrownTwoNodePattern ? profileById(after.product) : nullptr;
         profile != nullptr && profile->patterns.contains(Pattern::Custom))
         after.pattern = Pattern::Custom;
-    visitClusterValues([&](auto accessor, auto derive) {
-        const auto &oldValue = accessor(before);
-        if (accessor(std::as_const(after)) == oldValue && derive(before) == oldValue &&
-            derive(after) != oldValue)
-            accessor(after) = derive(after);
+    forEachDerivedClusterSetting([&](auto accessSetting, auto computeDefault) {
+        const auto &oldValue = accessSetting(before);
+        if (accessSetting(std::as_const(after)) == oldValue && computeDefault(before) == oldValue &&
+            computeDefault(after) != oldValue)
+            accessSetting(after) = computeDefault(after);
     });
-    const bool hasSameNodeCount = before.nodes.size() == after.nodes.size();
+    const bool isNodeCountUnchanged = before.nodes.size() == after.nodes.size();
     for (qsizetype i = 0; i < std::min(before.nodes.size(), after.nodes.size()); ++i) {
         const NodePlan &oldNode = before.nodes[i];
         NodePlan node = std::as_const(after).nodes[i];
-        if (node.id != oldNode.id && !hasSameNodeCount)
-            continue; // A different node moved to this index and keeps its own values.
-        visitNodeValues([&](auto member, auto derive) {
-            const bool mayChange = mayChangeHomePaths || member != &NodePlan::home;
-            if (mayChange && node.*member == oldNode.*member &&
-                oldNode.*member == derive(before, oldNode))
-                node.*member = derive(after, node);
+        if (node.id != oldNode.id && !isNodeCountUnchanged)
+            continue; // Nodes were added or removed, so this is not the same node as before.
+        forEachDerivedNodeSetting([&](auto member, auto computeDefault) {
+            const bool mayUpdateSetting = mayChangeHomePaths || member != &NodePlan::home;
+            if (mayUpdateSetting && node.*member == oldNode.*member &&
+                oldNode.*member == computeDefault(before, oldNode))
+                node.*member = computeDefault(after, node);
         });
         if (node != std::as_const(after).nodes[i])
             after.nodes[i] = node;
     }
 }
 
-QStringList emptyJarKeys(const ClusterPlan &plan)
+QStringList emptyJarSettingKeys(const ClusterPlan &plan)
 {
     QStringList keys;
     for (const DatabaseConnection &connection : plan.connections) {

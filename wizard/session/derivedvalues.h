@@ -25,6 +25,6 @@ void fillDerivedValues(const ClusterPlan &plan, NodePlan &node);
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths);
 
 /// Returns the plan keys of the jar settings that are empty, such as "connections/main/driverJar".
-QStringList emptyJarKeys(const ClusterPlan &plan);
+QStringList emptyJarSettingKeys(const ClusterPlan &plan);
 
 } // namespace das

@@ -17,7 +17,7 @@ namespace das {
 
 namespace {
 
-std::optional<RecoveredPlan> readRecovery(const QString &path)
+std::optional<RecoveredPlan> readRecoveryFile(const QString &path)
 {
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
@@ -37,8 +37,9 @@ std::optional<RecoveredPlan> readRecovery(const QString &path)
 PlanRecovery::PlanRecovery(PlanSession &session, const QString &folder, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_folder(folder.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
-                                : folder),
+      m_recoveryFolder(folder.isEmpty()
+                           ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
+                           : folder),
       m_lock(recoveryFilePath() + u".lock"_s)
 {
     m_lock.setStaleLockTime(0);
@@ -56,7 +57,7 @@ PlanRecovery::~PlanRecovery()
 
 std::optional<RecoveredPlan> PlanRecovery::findAbandonedPlan() const
 {
-    const QDir folder(m_folder);
+    const QDir folder(m_recoveryFolder);
     const QStringList names = folder.entryList({u"recovery-*.json"_s}, QDir::Files, QDir::Time);
     for (const QString &name : names) {
         const QString path = folder.filePath(name);
@@ -66,15 +67,15 @@ std::optional<RecoveredPlan> PlanRecovery::findAbandonedPlan() const
         lock.setStaleLockTime(0);
         if (!lock.tryLock(0))
             continue; // The program that owns this recovery file is still running.
-        if (std::optional<RecoveredPlan> recovered = readRecovery(path))
-            return recovered;
+        if (std::optional<RecoveredPlan> recoveredPlan = readRecoveryFile(path))
+            return recoveredPlan;
     }
     return std::nullopt;
 }
 
-void PlanRecovery::discard(const RecoveredPlan &recovered)
+void PlanRecovery::discard(const RecoveredPlan &recoveredPlan)
 {
-    QFile::remove(recovered.recoveryFilePath);
+    QFile::remove(recoveredPlan.recoveryFilePath);
 }
 
 void PlanRecovery::flush()
@@ -90,7 +91,7 @@ void PlanRecovery::flush()
         {u"follows"_s, m_session.updatesDerivedValues()},
     };
     if (!m_lock.isLocked()) {
-        QDir().mkpath(m_folder);
+        QDir().mkpath(m_recoveryFolder);
         m_lock.tryLock(0);
     }
     // A failed autosave is only logged, so that it does not interrupt the user.
@@ -110,7 +111,7 @@ void PlanRecovery::scheduleAutosave()
 
 QString PlanRecovery::recoveryFilePath() const
 {
-    return m_folder + u"/recovery-%1.json"_s.arg(QCoreApplication::applicationPid());
+    return m_recoveryFolder + u"/recovery-%1.json"_s.arg(QCoreApplication::applicationPid());
 }
 
 } // namespace das

@@ -37,7 +37,7 @@ public:
     /// exists.
     std::optional<RecoveredPlan> findAbandonedPlan() const;
     /// Deletes the recovery file. Call this after the user has recovered or discarded the plan.
-    static void discard(const RecoveredPlan &recovered);
+    static void discard(const RecoveredPlan &recoveredPlan);
     /// Writes the recovery file now, or deletes it if the plan is unmodified. A failure is only
     /// logged.
     void flush();
@@ -47,7 +47,7 @@ private:
     QString recoveryFilePath() const;
 
     PlanSession &m_session;
-    QString m_folder;
+    QString m_recoveryFolder;
     /// Shows other instances of the program that the owner of the recovery file is still running.
     QLockFile m_lock;
     QTimer m_autosaveTimer;

@@ -24,11 +24,11 @@ namespace das {
 
 namespace {
 
-/// Returns whether the setting path `where`, such as "cluster/domain", equals `prefix` or is below
-/// it. This runs for every issue after each keystroke, so it avoids allocating lists.
-bool isBelow(QStringView where, QStringView prefix)
+/// Returns whether the setting path `settingPath`, such as "cluster/domain", equals `prefix` or is
+/// below it. This runs for every issue after each keystroke, so it avoids allocating lists.
+bool matchesKeyPrefix(QStringView settingPath, QStringView prefix)
 {
-    const QStringTokenizer keys(where, u'/');
+    const QStringTokenizer keys(settingPath, u'/');
     auto key = keys.begin();
     for (const QStringView prefixSegment : QStringTokenizer(prefix, u'/')) {
         if (key == keys.end() || (prefixSegment != u"*" && prefixSegment != *key))
@@ -38,20 +38,21 @@ bool isBelow(QStringView where, QStringView prefix)
     return true;
 }
 
-/// Returns `secrets` with the database passwords renamed if another database connection has become
-/// the plan's first. The first connection's password is always stored as kDatabasePasswordName.
-Secrets renameSecretsAfterChange(Secrets secrets, const ClusterPlan &before,
-                                 const ClusterPlan &after)
+/// Returns `secrets` with the database passwords renamed after the order of the connections has
+/// changed. This is needed because the password of the first connection has a fixed name,
+/// kDatabasePasswordName, while the other passwords are named after their connections.
+Secrets renameFirstConnectionSecrets(Secrets secrets, const ClusterPlan &before,
+                                     const ClusterPlan &after)
 {
     const QString name = passwordName(before, after.connection());
     if (name == kDatabasePasswordName)
         return secrets;
-    const auto rename = [&secrets](const QString &from, const QString &to) {
+    const auto renameSecret = [&secrets](const QString &from, const QString &to) {
         if (secrets.contains(from))
             secrets.insert(to, secrets.take(from));
     };
-    rename(kDatabasePasswordName, passwordName(after, before.connection()));
-    rename(name, kDatabasePasswordName);
+    renameSecret(kDatabasePasswordName, passwordName(after, before.connection()));
+    renameSecret(name, kDatabasePasswordName);
     return secrets;
 }
 
@@ -65,15 +66,15 @@ public:
                 int mergeGeneration)
         : QUndoCommand(text),
           m_session(session),
-          m_before(session.plan()),
-          m_after(std::move(after)),
+          m_planBeforeChange(session.plan()),
+          m_planAfterChange(std::move(after)),
           m_mergeKey(std::move(mergeKey)),
           m_mergeGeneration(mergeGeneration)
     {
     }
 
-    void undo() override { m_session.setPlan(m_before); }
-    void redo() override { m_session.setPlan(m_after); }
+    void undo() override { m_session.setPlan(m_planBeforeChange); }
+    void redo() override { m_session.setPlan(m_planAfterChange); }
     int id() const override { return 1; }
 
     bool mergeWith(const QUndoCommand *other) override
@@ -82,15 +83,15 @@ public:
         if (m_mergeKey.isEmpty() || next->m_mergeKey != m_mergeKey ||
             next->m_mergeGeneration != m_mergeGeneration)
             return false;
-        m_after = next->m_after;
-        setObsolete(m_after == m_before);
+        m_planAfterChange = next->m_planAfterChange;
+        setObsolete(m_planAfterChange == m_planBeforeChange);
         return true;
     }
 
 private:
     PlanSession &m_session;
-    ClusterPlan m_before;
-    ClusterPlan m_after;
+    ClusterPlan m_planBeforeChange;
+    ClusterPlan m_planAfterChange;
     QString m_mergeKey;
     int m_mergeGeneration;
 };
@@ -108,30 +109,30 @@ void PlanSession::update(const QString &text, const Change &change, const QStrin
         return;
     if (m_updatesDerivedValues)
         updateDerivedValues(m_plan, changed, isNew());
-    const QStringList emptyKeys = emptyJarKeys(m_plan);
-    for (const QString &key : emptyJarKeys(changed)) {
-        if (!emptyKeys.contains(key))
+    const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
+    for (const QString &key : emptyJarSettingKeys(changed)) {
+        if (!previouslyEmptyJarKeys.contains(key))
             m_clearedJarKeys.insert(key);
     }
     m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_mergeGeneration));
 }
 
-void PlanSession::endMerge()
+void PlanSession::endUndoMerging()
 {
     ++m_mergeGeneration;
 }
 
 const QList<Issue> &PlanSession::issues() const
 {
-    if (!m_issuesAreCurrent && !m_isValidationDeferred) {
-        m_issues = validate(m_plan, profile(), m_packs);
+    if (!m_isIssueCacheValid && !m_isValidationDeferred) {
+        m_issues = validate(m_plan, profile(), m_packSurveys);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
                 return !isMissingValueIssue(issue);
             });
         m_missingValueIssues = QList<Issue>(missing, m_issues.end());
         m_issues.erase(missing, m_issues.end());
-        m_issuesAreCurrent = true;
+        m_isIssueCacheValid = true;
     }
     return m_issues;
 }
@@ -146,7 +147,7 @@ void PlanSession::revealMissingValues()
 {
     if (std::exchange(m_areMissingValuesRevealed, true) || m_areAllStepsVisited)
         return;
-    m_issuesAreCurrent = false;
+    m_isIssueCacheValid = false;
     emit issuesChanged();
 }
 
@@ -154,7 +155,7 @@ void PlanSession::resumeValidation()
 {
     if (!std::exchange(m_isValidationDeferred, false))
         return;
-    fillInFoundJars();
+    fillInDiscoveredJars();
     emit issuesChanged();
 }
 
@@ -162,7 +163,7 @@ QList<Issue> PlanSession::issuesUnder(const QStringList &prefixes) const
 {
     QList<Issue> found;
     for (const Issue &issue : issues()) {
-        if (isUnder(issue.where, prefixes))
+        if (matchesAnyKeyPrefix(issue.where, prefixes))
             found.append(issue);
     }
     return found;
@@ -172,8 +173,8 @@ void PlanSession::applyFix(const Issue &issue)
 {
     if (!issue.fix.apply)
         return;
-    const auto apply = issue.fix.apply;
-    update(issue.fix.label, apply);
+    const auto applyFixToPlan = issue.fix.apply;
+    update(issue.fix.label, applyFixToPlan);
 }
 
 const ProductProfile *PlanSession::profile() const
@@ -181,15 +182,15 @@ const ProductProfile *PlanSession::profile() const
     return profileById(m_plan.product);
 }
 
-void PlanSession::setSourceSurvey(const std::optional<PackSurvey> &survey)
+void PlanSession::setProductPackSurvey(const std::optional<PackSurvey> &survey)
 {
-    setPacks({survey, m_packs.homes, m_packs.jars});
+    setPacks({survey, m_packSurveys.homes, m_packSurveys.jars});
 }
 
-void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &homes,
+void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
                                        const JarSurveys &jars)
 {
-    setPacks({m_packs.source, homes, jars});
+    setPacks({m_packSurveys.source, surveysByHomePath, jars});
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)
@@ -215,7 +216,7 @@ QString PlanSession::name() const
     return m_filePath.isEmpty() ? tr("New plan") : QFileInfo(m_filePath).completeBaseName();
 }
 
-QString PlanSession::fileStateText() const
+QString PlanSession::saveStatusText() const
 {
     if (isModified())
         return tr("Unsaved changes");
@@ -240,19 +241,20 @@ void PlanSession::start(const ClusterPlan &plan, bool modified, const QString &f
         m_undoStack.resetClean();
     m_filePath = filePath;
     m_draftId = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    m_fileBytes =
+    m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
     m_savedAt = {};
-    m_visitedSteps.clear();
-    m_everFilledKeys.clear();
+    m_visitedStepIds.clear();
+    m_settingsEverFilledIn.clear();
     m_clearedJarKeys.clear();
     m_areMissingValuesRevealed = false;
     m_areAllStepsVisited = !filePath.isEmpty() || modified;
-    m_updatesDerivedValues = !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_fileBytes);
+    m_updatesDerivedValues =
+        !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
     setSecrets({});
     emit planReplaced();
     setPlan(plan);
-    emit visitedChanged();
+    emit visitedStepsChanged();
     emit fileStateChanged();
 }
 
@@ -271,7 +273,7 @@ Result<> PlanSession::open(const QString &path)
             node.snapshot = QFileInfo(path).absoluteDir().absoluteFilePath(node.snapshot);
     }
     start(*plan, false, QFileInfo(path).absoluteFilePath());
-    m_fileBytes = *bytes;
+    m_savedFileContent = *bytes;
     return {};
 }
 
@@ -279,24 +281,24 @@ Result<> PlanSession::save(const QString &path)
 {
     const QString absolutePath = QFileInfo(path).absoluteFilePath();
     nameDomainAfterPlan(QFileInfo(path).completeBaseName());
-    const Result<ClusterPlan> saved = withSnapshotsBeside(absolutePath, m_plan);
-    if (!saved)
-        return tl::unexpected(saved.error());
-    const QByteArray bytes = planToJson(*saved);
+    const Result<ClusterPlan> savedPlan = withSnapshotsBeside(absolutePath, m_plan);
+    if (!savedPlan)
+        return tl::unexpected(savedPlan.error());
+    const QByteArray bytes = planToJson(*savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFile); !written)
         return written;
     m_filePath = absolutePath;
-    m_fileBytes = bytes;
-    // Saving copied the snapshots of the nodes' configuration files next to the plan file. Refer to
-    // those copies from now on, because they are the ones that a deployment updates.
-    ClusterPlan relocatedPlan = m_plan;
-    for (qsizetype i = 0; i < relocatedPlan.nodes.size(); ++i)
-        relocatedPlan.nodes[i].snapshot = resolvePath(saved->nodes[i].snapshot);
-    if (relocatedPlan != m_plan)
-        setPlan(relocatedPlan);
+    m_savedFileContent = bytes;
+    // Saving copied each node's imported configuration files next to the plan file. Make the plan
+    // refer to these copies, because later deployments update them and not the originals.
+    ClusterPlan planWithCopiedSnapshots = m_plan;
+    for (qsizetype i = 0; i < planWithCopiedSnapshots.nodes.size(); ++i)
+        planWithCopiedSnapshots.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
+    if (planWithCopiedSnapshots != m_plan)
+        setPlan(planWithCopiedSnapshots);
     m_savedAt = QDateTime::currentDateTime();
     setCreatedInWizard(absolutePath, bytes, m_updatesDerivedValues);
-    endMerge();
+    endUndoMerging();
     m_undoStack.setClean();
     emit fileStateChanged();
     return {};
@@ -307,9 +309,9 @@ Result<> PlanSession::save(const QString &path)
 void PlanSession::nameDomainAfterPlan(const QString &planName)
 {
     static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
-    static const QRegularExpression outerPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
+    static const QRegularExpression leadingOrTrailingPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
     const QString name =
-        planName.toLower().replace(invalidCharacters, u"-"_s).remove(outerPunctuation);
+        planName.toLower().replace(invalidCharacters, u"-"_s).remove(leadingOrTrailingPunctuation);
     if (!m_filePath.isEmpty() || isVisited(u"write"_s) || name.isEmpty() ||
         m_plan.cluster.domain != kNewPlanDomain)
         return;
@@ -317,37 +319,37 @@ void PlanSession::nameDomainAfterPlan(const QString &planName)
            [&name](ClusterPlan &plan) { plan.cluster.domain = name + u".das.domain"_s; });
 }
 
-bool PlanSession::isFileChanged() const
+bool PlanSession::hasFileChangedOnDisk() const
 {
-    return readRegularFile(m_filePath).value_or(m_fileBytes) != m_fileBytes;
+    return readRegularFile(m_filePath).value_or(m_savedFileContent) != m_savedFileContent;
 }
 
 bool PlanSession::isVisited(const QString &stepId) const
 {
-    return m_areAllStepsVisited || m_visitedSteps.contains(stepId);
+    return m_areAllStepsVisited || m_visitedStepIds.contains(stepId);
 }
 
 void PlanSession::markVisited(const QString &stepId)
 {
     if (isVisited(stepId))
         return;
-    m_visitedSteps.insert(stepId);
-    emit visitedChanged();
+    m_visitedStepIds.insert(stepId);
+    emit visitedStepsChanged();
 }
 
-void PlanSession::recordFilledKeys()
+void PlanSession::recordFilledInSettings()
 {
     for (const PlanValue &planValue : valuesOf(m_plan)) {
         if (planValue.isText() && !valueToText(planValue.value).isEmpty())
-            m_everFilledKeys.insert(planValue.key);
+            m_settingsEverFilledIn.insert(planValue.key);
     }
 }
 
 bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
-    // Issues of the product pack are shown at once, because filling in fields cannot resolve them.
+    // Only issues about empty fields are held back. An issue of the product pack is shown at once.
     if (m_areAllStepsVisited || m_areMissingValuesRevealed ||
-        m_everFilledKeys.contains(issue.where) || isPackRule(issue.id))
+        m_settingsEverFilledIn.contains(issue.where) || isPackRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
     return found && found->isText() && valueToText(found->value).isEmpty();
@@ -355,56 +357,56 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
 
 void PlanSession::setPlan(const ClusterPlan &plan)
 {
-    const Secrets secrets = renameSecretsAfterChange(m_secrets, m_plan, plan);
+    const Secrets secrets = renameFirstConnectionSecrets(m_secrets, m_plan, plan);
     m_plan = plan;
     if (!m_areAllStepsVisited)
-        recordFilledKeys();
-    m_issuesAreCurrent = false;
-    fillInFoundJars();
+        recordFilledInSettings();
+    m_isIssueCacheValid = false;
+    fillInDiscoveredJars();
     setSecrets(secrets);
     emit planChanged();
 }
 
 /// Fills in the empty jar settings of a new plan with matching jars found on this computer.
-void PlanSession::fillInFoundJars()
+void PlanSession::fillInDiscoveredJars()
 {
-    if (!isNew() || m_packs.jars.discovered.isEmpty())
+    if (!isNew() || m_packSurveys.jars.discovered.isEmpty())
         return;
-    const QStringList emptyKeys = emptyJarKeys(m_plan);
+    const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     const QList<Issue> found = issues() + missingValueIssues();
     for (const Issue &issue : found) {
-        if (!issue.fix.apply || !emptyKeys.contains(issue.where) ||
+        if (!issue.fix.apply || !previouslyEmptyJarKeys.contains(issue.where) ||
             m_clearedJarKeys.contains(issue.where))
             continue;
         issue.fix.apply(m_plan);
-        m_issuesAreCurrent = false;
+        m_isIssueCacheValid = false;
     }
 }
 
 void PlanSession::translateIssues()
 {
-    m_issuesAreCurrent = false;
+    m_isIssueCacheValid = false;
     emit issuesChanged();
 }
 
 void PlanSession::setPacks(const PackSurveys &packs)
 {
-    if (packs == m_packs)
+    if (packs == m_packSurveys)
         return;
-    m_packs = packs;
-    m_issuesAreCurrent = false;
+    m_packSurveys = packs;
+    m_isIssueCacheValid = false;
     const ClusterPlan before = m_plan;
-    fillInFoundJars();
+    fillInDiscoveredJars();
     if (m_plan == before)
         emit issuesChanged();
     else
         emit planChanged();
 }
 
-bool isUnder(const QString &where, const QStringList &prefixes)
+bool matchesAnyKeyPrefix(const QString &settingPath, const QStringList &prefixes)
 {
-    return std::ranges::any_of(prefixes,
-                               [&](const QString &prefix) { return isBelow(where, prefix); });
+    return std::ranges::any_of(
+        prefixes, [&](const QString &prefix) { return matchesKeyPrefix(settingPath, prefix); });
 }
 
 } // namespace das

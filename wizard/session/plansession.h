@@ -34,14 +34,15 @@ public:
     /// such as keystrokes in one field, merge into one undo step.
     void update(const QString &text, const Change &change, const QString &mergeKey = {});
     /// Makes the next update() a separate undo step. Call this when a field loses the focus.
-    void endMerge();
+    void endUndoMerging();
     QUndoStack &undoStack() { return m_undoStack; }
 
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
-    const PackSurveys &packs() const { return m_packs; }
-    void setSourceSurvey(const std::optional<PackSurvey> &survey);
+    const PackSurveys &packs() const { return m_packSurveys; }
+    void setProductPackSurvey(const std::optional<PackSurvey> &survey);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
-    void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &homes, const JarSurveys &jars);
+    void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
+                              const JarSurveys &jars);
 
     /// Returns the validation issues of the plan and its packs, errors first, without the issues
     /// that missingValueIssues() returns.
@@ -97,9 +98,9 @@ public:
     }
     bool isModified() const { return !m_undoStack.isClean(); }
     /// Returns the save status for display, such as "Unsaved changes" or "Saved 14:02".
-    QString fileStateText() const;
+    QString saveStatusText() const;
     /// Returns whether the plan file has changed on disk since this session last read or wrote it.
-    bool isFileChanged() const;
+    bool hasFileChangedOnDisk() const;
     /// Resolves a path that the user entered. A leading ~ expands to the user's home folder. A
     /// relative path is resolved against the folder of the plan file, if there is a plan file.
     QString resolvePath(const QString &path) const;
@@ -128,44 +129,45 @@ signals:
     void secretsChanged();
     /// Emitted when the plan's file path or modified state changes, and after each save.
     void fileStateChanged();
-    void visitedChanged();
+    void visitedStepsChanged();
 
 private:
     friend class PlanCommand;
     void setPlan(const ClusterPlan &plan);
-    void recordFilledKeys();
-    void fillInFoundJars();
+    void recordFilledInSettings();
+    void fillInDiscoveredJars();
     void nameDomainAfterPlan(const QString &planName);
     bool isMissingValueIssue(const Issue &issue) const;
     void setPacks(const PackSurveys &packs);
 
     ClusterPlan m_plan;
-    PackSurveys m_packs;
+    PackSurveys m_packSurveys;
     Secrets m_secrets;
     QUndoStack m_undoStack;
     QString m_filePath;
     QString m_draftId;
-    QByteArray m_fileBytes; ///< The content of the plan file when it was last read or written.
+    QByteArray
+        m_savedFileContent; ///< The content of the plan file when it was last read or written.
     QDateTime m_savedAt;
-    QSet<QString> m_visitedSteps;
+    QSet<QString> m_visitedStepIds;
     bool m_areAllStepsVisited = false;
     bool m_updatesDerivedValues = true;
     int m_mergeGeneration = 0;
     /// The text settings of a new plan, such as "cluster/domain", that have had a value at some
     /// time. If the user empties one of them, its issue is shown at once.
-    QSet<QString> m_everFilledKeys;
+    QSet<QString> m_settingsEverFilledIn;
     /// The jar settings, such as "connections/main/driverJar", that the user has cleared. They
     /// are not filled in again with jars that are found on this computer.
     QSet<QString> m_clearedJarKeys;
     bool m_areMissingValuesRevealed = false;
     mutable QList<Issue> m_issues;
     mutable QList<Issue> m_missingValueIssues;
-    mutable bool m_issuesAreCurrent = false;
+    mutable bool m_isIssueCacheValid = false;
     bool m_isValidationDeferred = false;
 };
 
-/// Returns whether the setting path `where`, such as "cluster/domain", equals one of `prefixes` or
-/// is below one. In a prefix, "*" matches any one segment, as in "nodes/*/database".
-bool isUnder(const QString &where, const QStringList &prefixes);
+/// Returns whether the setting path `settingPath`, such as "cluster/domain", equals one of
+/// `prefixes` or is below one. In a prefix, "*" matches any one segment, as in "nodes/*/database".
+bool matchesAnyKeyPrefix(const QString &settingPath, const QStringList &prefixes);
 
 } // namespace das

@@ -16,37 +16,37 @@ namespace {
 
 constexpr qsizetype kMaxRecentPlans = 10;
 
-const QString kRecentKey = u"recentPlans"_s;
-const QString kDoneStepsKey = u"doneSteps"_s;
-const QString kCreatedPlansKey = u"begunPlans"_s;
+const QString kRecentPlansKey = u"recentPlans"_s;
+const QString kCompletedRunbookStepsKey = u"doneSteps"_s;
+const QString kPlansCreatedInWizardKey = u"begunPlans"_s;
 
-QString dayText(const QDateTime &when, const QDateTime &now)
+QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
 {
     const QLocale locale;
-    const qint64 days = when.date().daysTo(now.date());
-    if (days == 0)
-        return Text::tr("today %1").arg(locale.toString(when.time(), u"HH:mm"_s));
-    if (days == 1)
+    const qint64 daysAgo = timestamp.date().daysTo(now.date());
+    if (daysAgo == 0)
+        return Text::tr("today %1").arg(locale.toString(timestamp.time(), u"HH:mm"_s));
+    if (daysAgo == 1)
         return Text::tr("yesterday");
-    const bool isThisYear = when.date().year() == now.date().year();
-    return locale.toString(when.date(), isThisYear ? u"d MMMM"_s : u"d MMMM yyyy"_s);
+    const bool isThisYear = timestamp.date().year() == now.date().year();
+    return locale.toString(timestamp.date(), isThisYear ? u"d MMMM"_s : u"d MMMM yyyy"_s);
 }
 
 } // namespace
 
 QStringList recentPlans()
 {
-    QStringList paths = QSettings().value(kRecentKey).toStringList();
+    QStringList paths = QSettings().value(kRecentPlansKey).toStringList();
     paths.removeIf([](const QString &path) { return !QFileInfo(path).isFile(); });
     return paths;
 }
 
 void addRecentPlan(const QString &path)
 {
-    QStringList paths = QSettings().value(kRecentKey).toStringList();
+    QStringList paths = QSettings().value(kRecentPlansKey).toStringList();
     paths.removeAll(path);
     paths.prepend(path);
-    QSettings().setValue(kRecentKey, paths.mid(0, kMaxRecentPlans));
+    QSettings().setValue(kRecentPlansKey, paths.mid(0, kMaxRecentPlans));
 }
 
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
@@ -54,7 +54,7 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
     const Result<QByteArray> bytes = readFile(path);
     const Result<ClusterPlan> plan =
         bytes ? planFromJson(*bytes, path) : tl::unexpected(bytes.error());
-    const QString saved = dayText(QFileInfo(path).lastModified(), now);
+    const QString saved = relativeDateText(QFileInfo(path).lastModified(), now);
     if (!plan)
         return {path, Text::tr("cannot be read"), {}, saved};
     const ProductProfile *profile = profileById(plan->product);
@@ -63,36 +63,37 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
             saved};
 }
 
-QStringList doneSteps(const QString &path)
+QStringList completedRunbookSteps(const QString &path)
 {
-    return QSettings().value(kDoneStepsKey).toMap().value(path).toStringList();
+    return QSettings().value(kCompletedRunbookStepsKey).toMap().value(path).toStringList();
 }
 
-void setDoneSteps(const QString &path, const QStringList &ids)
+void setCompletedRunbookSteps(const QString &path, const QStringList &ids)
 {
     QSettings settings;
-    QVariantMap done = settings.value(kDoneStepsKey).toMap();
-    const QStringList recent = settings.value(kRecentKey).toStringList();
-    done.removeIf([&recent](auto entry) { return !recent.contains(entry.key()); });
+    QVariantMap done = settings.value(kCompletedRunbookStepsKey).toMap();
+    const QStringList recentPlanPaths = settings.value(kRecentPlansKey).toStringList();
+    done.removeIf(
+        [&recentPlanPaths](auto entry) { return !recentPlanPaths.contains(entry.key()); });
     done.insert(path, ids);
-    settings.setValue(kDoneStepsKey, done);
+    settings.setValue(kCompletedRunbookStepsKey, done);
 }
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &bytes)
 {
-    const QVariantMap hashByPath = QSettings().value(kCreatedPlansKey).toMap();
+    const QVariantMap hashByPath = QSettings().value(kPlansCreatedInWizardKey).toMap();
     return hashByPath.contains(path) && hashByPath[path].toString() == sha256Of(bytes);
 }
 
 void setCreatedInWizard(const QString &path, const QByteArray &bytes, bool isCreatedInWizard)
 {
     QSettings settings;
-    QVariantMap hashByPath = settings.value(kCreatedPlansKey).toMap();
+    QVariantMap hashByPath = settings.value(kPlansCreatedInWizardKey).toMap();
     hashByPath.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
     hashByPath.remove(path);
     if (isCreatedInWizard)
         hashByPath.insert(path, sha256Of(bytes));
-    settings.setValue(kCreatedPlansKey, hashByPath);
+    settings.setValue(kPlansCreatedInWizardKey, hashByPath);
 }
 
 } // namespace das

@@ -26,8 +26,8 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 
 /// Returns the IDs of the runbook steps that the user has marked as done for a plan file. They are
 /// remembered as long as the file is among the recent plans.
-QStringList doneSteps(const QString &path);
-void setDoneSteps(const QString &path, const QStringList &ids);
+QStringList completedRunbookSteps(const QString &path);
+void setCompletedRunbookSteps(const QString &path, const QStringList &ids);
 
 /// Returns whether this user created the plan file in the wizard. Returns false if `bytes` differs
 /// from the content that the wizard saved, because an imported plan may have replaced the file.

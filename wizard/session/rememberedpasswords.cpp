@@ -22,7 +22,8 @@ RememberedPasswords::RememberedPasswords(PlanSession &session)
     m_lookupTimer.setSingleShot(true);
     m_lookupTimer.setInterval(400ms); // Wait until the user has finished typing a user name.
     connect(&m_lookupTimer, &QTimer::timeout, this, &RememberedPasswords::lookUpPasswords);
-    connect(&session, &PlanSession::planReplaced, this, [this] { m_entries.clear(); });
+    connect(&session, &PlanSession::planReplaced, this,
+            [this] { m_entriesByPasswordName.clear(); });
     connect(&session, &PlanSession::planChanged, this, &RememberedPasswords::updateKeyringKeys);
     connect(&session, &PlanSession::secretsChanged, this, &RememberedPasswords::changed);
 }
@@ -35,35 +36,36 @@ void RememberedPasswords::setKeyring(Keyring &keyring)
 
 bool RememberedPasswords::canRemember(const QString &name) const
 {
-    return m_isKeyringAvailable && !m_entries.value(name).key.isEmpty() &&
+    return m_isKeyringAvailable && !m_entriesByPasswordName.value(name).key.isEmpty() &&
            sessionPassword(name).has_value();
 }
 
 bool RememberedPasswords::isRemembered(const QString &name) const
 {
-    return m_entries.value(name).storedPassword.has_value();
+    return m_entriesByPasswordName.value(name).storedPassword.has_value();
 }
 
 bool RememberedPasswords::hasRequestFailed(const QString &name) const
 {
-    return m_entries.value(name).hasRequestFailed;
+    return m_entriesByPasswordName.value(name).hasRequestFailed;
 }
 
 void RememberedPasswords::remember(const QString &name)
 {
     if (const std::optional<QString> value = sessionPassword(name); canRemember(name) && value)
-        m_keyring->write(m_entries[name].key, *value, storeCallback(name, value));
+        m_keyring->write(m_entriesByPasswordName[name].key, *value, storeCallback(name, value));
 }
 
 void RememberedPasswords::forget(const QString &name)
 {
     if (isRemembered(name))
-        m_keyring->remove(m_entries[name].key, storeCallback(name, std::nullopt));
+        m_keyring->remove(m_entriesByPasswordName[name].key, storeCallback(name, std::nullopt));
 }
 
 void RememberedPasswords::syncAfterEdit(const QString &name)
 {
-    if (!isRemembered(name) || m_entries[name].storedPassword == sessionPassword(name))
+    if (!isRemembered(name) ||
+        m_entriesByPasswordName[name].storedPassword == sessionPassword(name))
         return;
     if (sessionPassword(name))
         remember(name);
@@ -82,17 +84,17 @@ void RememberedPasswords::updateKeyringKeys()
     if (m_keyring == nullptr)
         return;
     const QStringList names = keyringPasswordNames(m_session.plan());
-    m_entries.removeIf([&names](auto entry) { return !names.contains(entry.key()); });
+    m_entriesByPasswordName.removeIf([&names](auto entry) { return !names.contains(entry.key()); });
     for (const QString &name : names) {
         const QString key = keyringKey(m_session.plan(), name);
-        const Entry before = m_entries.value(name);
-        if (key == before.key)
+        const KeyringEntry previousEntry = m_entriesByPasswordName.value(name);
+        if (key == previousEntry.key)
             continue;
         // The password now belongs to another user or server, so drop the value that was loaded
         // from the keyring for the previous one.
-        if (before.storedPassword && before.storedPassword == sessionPassword(name))
+        if (previousEntry.storedPassword && previousEntry.storedPassword == sessionPassword(name))
             m_session.setSecret(name, std::nullopt);
-        m_entries.insert(name, {key});
+        m_entriesByPasswordName.insert(name, {key});
         m_lookupTimer.start();
         emit changed();
     }
@@ -100,12 +102,13 @@ void RememberedPasswords::updateKeyringKeys()
 
 void RememberedPasswords::lookUpPasswords()
 {
-    const QStringList names = m_entries.keys();
+    const QStringList names = m_entriesByPasswordName.keys();
     for (const QString &name : names) {
-        Entry &entry = m_entries[name];
-        if (entry.key.isEmpty() || std::exchange(entry.isLookedUp, true))
+        KeyringEntry &entry = m_entriesByPasswordName[name];
+        if (entry.key.isEmpty() || std::exchange(entry.wasLookedUpInKeyring, true))
             continue;
-        m_keyring->read(entry.key, guardedCallback(name, [this, name](const KeyringReply &reply) {
+        m_keyring->read(entry.key,
+                        callbackIgnoringStaleReply(name, [this, name](const KeyringReply &reply) {
                             if (reply.kind == KeyringReply::Done)
                                 applyStoredPassword(name, reply.password);
                         }));
@@ -114,20 +117,21 @@ void RememberedPasswords::lookUpPasswords()
 
 void RememberedPasswords::applyStoredPassword(const QString &name, const QString &password)
 {
-    m_entries[name].storedPassword = password;
+    m_entriesByPasswordName[name].storedPassword = password;
     if (!sessionPassword(name)) // A password that the user entered takes precedence.
         m_session.setSecret(name, password);
 }
 
-Keyring::Callback RememberedPasswords::guardedCallback(const QString &name,
-                                                       const Keyring::Callback &handleReply)
+Keyring::Callback
+RememberedPasswords::callbackIgnoringStaleReply(const QString &name,
+                                                const Keyring::Callback &handleReply)
 {
-    return [self = QPointer(this), name, key = m_entries.value(name).key,
+    return [self = QPointer(this), name, key = m_entriesByPasswordName.value(name).key,
             handleReply](const KeyringReply &reply) {
         if (self.isNull())
             return;
         self->m_isKeyringAvailable = reply.kind != KeyringReply::NoKeyring;
-        if (self->m_entries.value(name).key == key)
+        if (self->m_entriesByPasswordName.value(name).key == key)
             handleReply(reply);
         emit self->changed();
     };
@@ -136,12 +140,13 @@ Keyring::Callback RememberedPasswords::guardedCallback(const QString &name,
 Keyring::Callback RememberedPasswords::storeCallback(const QString &name,
                                                      const std::optional<QString> &storedPassword)
 {
-    return guardedCallback(name, [this, name, storedPassword](const KeyringReply &reply) {
-        Entry &entry = m_entries[name];
-        entry.hasRequestFailed = reply.kind != KeyringReply::Done;
-        if (!entry.hasRequestFailed)
-            entry.storedPassword = storedPassword;
-    });
+    return callbackIgnoringStaleReply(name,
+                                      [this, name, storedPassword](const KeyringReply &reply) {
+                                          KeyringEntry &entry = m_entriesByPasswordName[name];
+                                          entry.hasRequestFailed = reply.kind != KeyringReply::Done;
+                                          if (!entry.hasRequestFailed)
+                                              entry.storedPassword = storedPassword;
+                                      });
 }
 
 } // namespace das

@@ -43,9 +43,9 @@ signals:
     void changed();
 
 private:
-    struct Entry {
+    struct KeyringEntry {
         QString key; ///< The key in the keyring. Empty if the plan names no user for the password.
-        bool isLookedUp = false;
+        bool wasLookedUpInKeyring = false;
         bool hasRequestFailed = false;
         std::optional<QString> storedPassword = {}; ///< The password in the keyring, if known.
     };
@@ -56,7 +56,8 @@ private:
     void applyStoredPassword(const QString &name, const QString &password);
     /// Wraps `handleReply` so that a late keyring reply is ignored if the password `name` belongs
     /// to another user or server by then.
-    Keyring::Callback guardedCallback(const QString &name, const Keyring::Callback &handleReply);
+    Keyring::Callback callbackIgnoringStaleReply(const QString &name,
+                                                 const Keyring::Callback &handleReply);
     Keyring::Callback storeCallback(const QString &name,
                                     const std::optional<QString> &storedPassword);
     std::optional<QString> sessionPassword(const QString &name) const;
@@ -64,7 +65,8 @@ private:
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
     bool m_isKeyringAvailable = false;
-    QMap<QString, Entry> m_entries; ///< The keyring state of each password, by password name.
+    QMap<QString, KeyringEntry>
+        m_entriesByPasswordName; ///< The keyring state of each password, by password name.
     QTimer m_lookupTimer;
 };
 

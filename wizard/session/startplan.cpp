@@ -12,25 +12,25 @@ namespace das {
 
 namespace {
 
-const QString kProductKey = u"lastProduct"_s;
+const QString kLastUsedProductKey = u"lastProduct"_s;
 
-/// Copies the paths of the JDBC driver and the SVN client libraries from `before` to `plan`.
-void copyJarSettings(const ClusterPlan &before, ClusterPlan &plan)
+/// Copies the paths of the JDBC driver and the SVN client libraries from `previousPlan` to `plan`.
+void copyJarSettings(const ClusterPlan &previousPlan, ClusterPlan &plan)
 {
-    plan.connection().driverJar = before.connection().driverJar;
-    plan.connection().driverClass = before.connection().driverClass;
-    plan.deploymentSync.clientJars = before.deploymentSync.clientJars;
+    plan.connection().driverJar = previousPlan.connection().driverJar;
+    plan.connection().driverClass = previousPlan.connection().driverClass;
+    plan.deploymentSync.clientJars = previousPlan.deploymentSync.clientJars;
 }
 
-bool isStartPlanWith(const ClusterPlan &plan, bool withSampleValues)
+bool matchesInitialPlan(const ClusterPlan &plan, bool withSampleValues)
 {
     constexpr std::array kAllPatterns{Pattern::FullyDistributed, Pattern::MinimumHa,
                                       Pattern::Custom};
     return std::ranges::any_of(kAllPatterns, [&](Pattern pattern) {
-        ClusterPlan candidate = startPlan(pattern, withSampleValues, plan.product);
-        candidate.source = plan.source;
-        copyJarSettings(plan, candidate);
-        return candidate == plan;
+        ClusterPlan uneditedPlan = createInitialPlan(pattern, withSampleValues, plan.product);
+        uneditedPlan.source = plan.source;
+        copyJarSettings(plan, uneditedPlan);
+        return uneditedPlan == plan;
     });
 }
 
@@ -41,23 +41,24 @@ QList<Pattern> supportedPatterns(const QString &productId)
     return profile != nullptr ? profile->patterns : QList<Pattern>{Pattern::FullyDistributed};
 }
 
-/// Returns a new initial plan that keeps the jar paths of `before`, and also its product pack if
-/// the user chose one.
-ClusterPlan recreateStartPlan(const ClusterPlan &before, const QString &productId, Pattern pattern,
-                              bool withSampleValues)
+/// Returns a new initial plan that keeps the jar paths of `previousPlan`, and also its product pack
+/// if the user chose one.
+ClusterPlan recreateInitialPlan(const ClusterPlan &previousPlan, const QString &productId,
+                                Pattern pattern, bool withSampleValues)
 {
-    ClusterPlan plan = startPlan(pattern, withSampleValues, productId);
-    copyJarSettings(before, plan);
-    const bool isChosen = !before.source.isEmpty() &&
-                          before.source != samplePlan(before.pattern, before.product).source;
-    if (isChosen)
-        plan.source = before.source;
+    ClusterPlan plan = createInitialPlan(pattern, withSampleValues, productId);
+    copyJarSettings(previousPlan, plan);
+    const bool isPatternUserChosen =
+        !previousPlan.source.isEmpty() &&
+        previousPlan.source != samplePlan(previousPlan.pattern, previousPlan.product).source;
+    if (isPatternUserChosen)
+        plan.source = previousPlan.source;
     return plan;
 }
 
 } // namespace
 
-ClusterPlan startPlan(Pattern pattern, bool withSampleValues, const QString &productId)
+ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QString &productId)
 {
     ClusterPlan sample = samplePlan(pattern, productId);
     if (withSampleValues)
@@ -89,32 +90,33 @@ ClusterPlan startPlan(Pattern pattern, bool withSampleValues, const QString &pro
     return plan;
 }
 
-ClusterPlan restartedPlan(const ClusterPlan &before, Pattern pattern, bool withSampleValues)
+ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern,
+                                   bool withSampleValues)
 {
-    return recreateStartPlan(before, before.product, pattern, withSampleValues);
+    return recreateInitialPlan(previousPlan, previousPlan.product, pattern, withSampleValues);
 }
 
 void changeProduct(ClusterPlan &plan, const QString &productId)
 {
-    if (!isStartPlan(plan)) {
+    if (!isUneditedInitialPlan(plan)) {
         plan.product = productId;
         return;
     }
     const QList<Pattern> patterns = supportedPatterns(productId);
-    const bool isChosen = plan.pattern != supportedPatterns(plan.product).first();
-    const bool keepsPattern = isChosen && patterns.contains(plan.pattern);
-    plan = recreateStartPlan(plan, productId, keepsPattern ? plan.pattern : patterns.first(),
-                             isSampleStartPlan(plan));
+    const bool isPatternUserChosen = plan.pattern != supportedPatterns(plan.product).first();
+    const bool keepsPattern = isPatternUserChosen && patterns.contains(plan.pattern);
+    plan = recreateInitialPlan(plan, productId, keepsPattern ? plan.pattern : patterns.first(),
+                               isUneditedSamplePlan(plan));
 }
 
-bool isStartPlan(const ClusterPlan &plan)
+bool isUneditedInitialPlan(const ClusterPlan &plan)
 {
-    return isStartPlanWith(plan, false) || isStartPlanWith(plan, true);
+    return matchesInitialPlan(plan, false) || matchesInitialPlan(plan, true);
 }
 
-bool isSampleStartPlan(const ClusterPlan &plan)
+bool isUneditedSamplePlan(const ClusterPlan &plan)
 {
-    return isStartPlanWith(plan, true);
+    return matchesInitialPlan(plan, true);
 }
 
 QString defaultProductId()
@@ -124,17 +126,18 @@ QString defaultProductId()
 
 ClusterPlan newPlan()
 {
-    const QString product = QSettings().value(kProductKey, defaultProductId()).toString();
+    const QString product = QSettings().value(kLastUsedProductKey, defaultProductId()).toString();
     // The default deployment pattern is hard-coded here instead of being read from the product
     // profile, because loading the profiles would delay the appearance of the window.
     const bool isDas = product.startsWith("wso2das-"_L1);
-    return startPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, false, product);
+    return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, false,
+                             product);
 }
 
 void rememberProduct(const QString &productId)
 {
     if (profileById(productId) != nullptr)
-        QSettings().setValue(kProductKey, productId);
+        QSettings().setValue(kLastUsedProductKey, productId);
 }
 
 } // namespace das

@@ -112,12 +112,12 @@ void StartPage::load(const ClusterPlan &plan)
             isThere ? QString()
                     : tr("%1 does not support this deployment pattern.").arg(profile->title));
     }
-    const bool isOpen = !session().isValidationDeferred() && isStartPlan(plan);
+    const bool isOpen = !session().isValidationDeferred() && isUneditedInitialPlan(plan);
     m_sample->setEnabled(isOpen);
     setHelp(*m_sample, isOpen ? tr("Enters the nodes and hosts of WSO2's guide, to try DAS Setup.")
                               : tr("The plan contains your own values."));
     if (isOpen)
-        m_sample->setChecked(isSampleStartPlan(plan));
+        m_sample->setChecked(isUneditedSamplePlan(plan));
     m_sample->setText(plan.pattern == Pattern::FullyDistributed
                           ? tr("Fill in &sample values (7 nodes)")
                           : tr("Fill in &sample values"));
@@ -246,11 +246,11 @@ void StartPage::addRecentPlans()
 
 void StartPage::choosePattern(Pattern pattern)
 {
-    const bool isOpen = isStartPlan(plan());
+    const bool isOpen = isUneditedInitialPlan(plan());
     const bool withSampleValues = m_sample->isChecked();
     session().update(tr("choice of the pattern"), [&](ClusterPlan &changed) {
         if (isOpen)
-            changed = restartedPlan(changed, pattern, withSampleValues);
+            changed = recreatePlanForPattern(changed, pattern, withSampleValues);
         else
             changed.pattern = pattern;
     });
@@ -260,7 +260,8 @@ void StartPage::fillIn(bool withSampleValues)
 {
     session().update(withSampleValues ? tr("fill in sample values") : tr("remove sample values"),
                      [&](ClusterPlan &changed) {
-                         changed = restartedPlan(changed, changed.pattern, withSampleValues);
+                         changed =
+                             recreatePlanForPattern(changed, changed.pattern, withSampleValues);
                      });
 }
 

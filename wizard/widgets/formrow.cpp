@@ -100,7 +100,7 @@ QLineEdit *FormRow::addLineEdit(const LineField &field)
         if (field.onEditingFinished)
             m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
                                     m_form.toPlanKey(field.fieldKey));
-        m_form.session().endMerge();
+        m_form.session().endUndoMerging();
         m_form.showIssues();
     });
     return edit;
@@ -127,7 +127,7 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
             [&](ClusterPlan &plan) { setValueAt(plan, planKey, value); }, planKey);
     });
     connect(box, &QSpinBox::editingFinished, this, [this] {
-        m_form.session().endMerge();
+        m_form.session().endUndoMerging();
         m_form.showIssues();
     });
     return box;

@@ -12,25 +12,25 @@ namespace das {
 
 namespace {
 
-constexpr qreal kIssuesPopoverWidth = 84;  // In character widths.
-constexpr qreal kIssuesPopoverHeight = 18; // In line heights.
+constexpr qreal kIssuesPopoverWidthChars = 84;
+constexpr qreal kIssuesPopoverHeightLines = 18;
 
 } // namespace
 
 AllIssues::AllIssues(WizardPages &pages, QWidget *window)
     : Popover(window),
       m_pages(pages),
-      m_list(new IssuesView(u"allFindingsList"_s, tr("All issues")))
+      m_issuesView(new IssuesView(u"allFindingsList"_s, tr("All issues")))
 {
     setObjectName(u"allFindings"_s);
-    m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setMinimumHeight(Grid(this).lines(kIssuesPopoverHeight));
-    newLayout<QVBoxLayout>(content())->addWidget(m_list);
-    connect(m_list, &IssuesView::chosen, this, [this](const QString &where) {
+    m_issuesView->setFrameShape(QFrame::NoFrame);
+    m_issuesView->setMinimumHeight(Grid(this).lines(kIssuesPopoverHeightLines));
+    newLayout<QVBoxLayout>(content())->addWidget(m_issuesView);
+    connect(m_issuesView, &IssuesView::chosen, this, [this](const QString &settingPath) {
         hide();
-        emit chosen(where);
+        emit chosen(settingPath);
     });
-    connect(m_list, &QListView::clicked, m_list, &QListView::activated);
+    connect(m_issuesView, &QListView::clicked, m_issuesView, &QListView::activated);
 }
 
 void AllIssues::toggle(QWidget *anchor)
@@ -45,16 +45,16 @@ void AllIssues::toggle(QWidget *anchor)
         for (const Issue &issue : issues)
             rows.append(toIssueRow(issue));
     }
-    m_list->setRows(rows);
-    m_list->selectFirst();
-    openAt(anchor, Grid(this).chars(kIssuesPopoverWidth));
+    m_issuesView->setRows(rows);
+    m_issuesView->selectFirst();
+    openAt(anchor, Grid(this).chars(kIssuesPopoverWidthChars));
     m_anchor = anchor;
     qApp->installEventFilter(this);
 }
 
-void AllIssues::chooseNext(const PlanPage &current, bool forward)
+void AllIssues::chooseAdjacentIssue(const PlanPage &currentPage, bool forward)
 {
-    QList<Issue> issues = current.pageIssues();
+    QList<Issue> issues = currentPage.pageIssues();
     if (issues.isEmpty()) {
         for (const PlanPage *page : m_pages.all())
             issues.append(page->pageIssues());
@@ -62,12 +62,13 @@ void AllIssues::chooseNext(const PlanPage &current, bool forward)
     const qsizetype count = issues.size();
     if (count == 0)
         return;
-    const auto last = std::ranges::find(issues, m_lastChosenMessage, &Issue::message);
-    qsizetype next = forward ? 0 : count - 1;
-    if (last != issues.end())
-        next = (last - issues.begin() + (forward ? 1 : count - 1)) % count;
-    m_lastChosenMessage = issues[next].message;
-    emit chosen(issues[next].where);
+    const auto lastChosenIssue =
+        std::ranges::find(issues, m_lastChosenIssueMessage, &Issue::message);
+    qsizetype nextIndex = forward ? 0 : count - 1;
+    if (lastChosenIssue != issues.end())
+        nextIndex = (lastChosenIssue - issues.begin() + (forward ? 1 : count - 1)) % count;
+    m_lastChosenIssueMessage = issues[nextIndex].message;
+    emit chosen(issues[nextIndex].where);
 }
 
 bool AllIssues::eventFilter(QObject *watched, QEvent *event)

@@ -19,13 +19,13 @@ public:
     /// Opens the popover at the widget `anchor`, or closes the popover if it is open.
     void toggle(QWidget *anchor);
     /// Emits chosen() for the next issue, or for the previous issue if `forward` is false. Cycles
-    /// through the issues of the `current` page, or of all pages if that page has none.
-    void chooseNext(const PlanPage &current, bool forward);
+    /// through the issues of the `currentPage` page, or of all pages if that page has none.
+    void chooseAdjacentIssue(const PlanPage &currentPage, bool forward);
 
 signals:
-    /// Emitted when the user chooses an issue. `where` identifies the affected setting, such as
-    /// "cluster/domain".
-    void chosen(const QString &where);
+    /// Emitted when the user chooses an issue. `settingPath` identifies the affected setting, such
+    /// as "cluster/domain".
+    void chosen(const QString &settingPath);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -35,8 +35,9 @@ private:
     WizardPages &m_pages;
     /// The button that toggles the popover. A click on it does not count as a click outside.
     QWidget *m_anchor = nullptr;
-    IssuesView *m_list;
-    QString m_lastChosenMessage; ///< The message of the issue that chooseNext() chose last.
+    IssuesView *m_issuesView;
+    QString m_lastChosenIssueMessage; ///< The message of the issue that chooseAdjacentIssue() chose
+                                      ///< last.
 };
 
 } // namespace das

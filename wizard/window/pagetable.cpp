@@ -16,7 +16,7 @@ namespace das {
 namespace {
 
 template <typename Page>
-PageEntry entry(const QString &id, StepSection section)
+PageEntry makePageEntry(const QString &id, StepSection section)
 {
     return {id, section, [id] { return stepTitle(id); },
             [](PlanSession &session) -> PlanPage * { return new Page(session); }};
@@ -27,16 +27,16 @@ PageEntry entry(const QString &id, StepSection section)
 const QList<PageEntry> &pageTable()
 {
     static const QList<PageEntry> pages{
-        entry<StartPage>(u"start"_s, StepSection::Plan),
-        entry<DatabasesPage>(u"databases"_s, StepSection::Plan),
-        entry<EventStorePage>(u"event-store"_s, StepSection::Plan),
-        entry<NodesPage>(u"nodes"_s, StepSection::Plan),
-        entry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
-        entry<TopologyPage>(u"topology"_s, StepSection::Review),
-        entry<ChangesPage>(u"changes"_s, StepSection::Review),
-        entry<DeployPage>(u"write"_s, StepSection::Deliver),
-        entry<RunbookPage>(u"next-steps"_s, StepSection::Deliver),
-        entry<VerifyPage>(u"verify"_s, StepSection::Deliver),
+        makePageEntry<StartPage>(u"start"_s, StepSection::Plan),
+        makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan),
+        makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan),
+        makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan),
+        makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
+        makePageEntry<TopologyPage>(u"topology"_s, StepSection::Review),
+        makePageEntry<ChangesPage>(u"changes"_s, StepSection::Review),
+        makePageEntry<DeployPage>(u"write"_s, StepSection::Deliver),
+        makePageEntry<RunbookPage>(u"next-steps"_s, StepSection::Deliver),
+        makePageEntry<VerifyPage>(u"verify"_s, StepSection::Deliver),
     };
     return pages;
 }

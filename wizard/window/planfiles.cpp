@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-QString planFilter()
+QString planFileDialogFilter()
 {
     return PlanFiles::tr("Plans (*.dasplan)");
 }
@@ -39,7 +39,7 @@ void PlanFiles::open(const QString &path)
             emit opened();
         };
         if (path.isEmpty())
-            m_dialogs->openFile(tr("Open plan"), planFilter(), u"plans"_s, openFile);
+            m_dialogs->openFile(tr("Open plan"), planFileDialogFilter(), u"plans"_s, openFile);
         else
             openFile(path);
     });
@@ -55,12 +55,12 @@ void PlanFiles::startUnsavedPlan(const ClusterPlan &plan, const std::function<vo
 
 void PlanFiles::save()
 {
-    saveThen([] {}, m_session.filePath().isEmpty());
+    saveAndContinue([] {}, m_session.filePath().isEmpty());
 }
 
 void PlanFiles::saveAs()
 {
-    saveThen([] {}, true);
+    saveAndContinue([] {}, true);
 }
 
 void PlanFiles::offerToSave(const std::function<void()> &onDone)
@@ -69,13 +69,13 @@ void PlanFiles::offerToSave(const std::function<void()> &onDone)
         return onDone();
     m_dialogs->askToSave(m_session.name(), [this, onDone](SaveAnswer answer) {
         if (answer == SaveAnswer::Save)
-            saveThen(onDone, m_session.filePath().isEmpty());
+            saveAndContinue(onDone, m_session.filePath().isEmpty());
         else if (answer == SaveAnswer::CloseWithoutSaving)
             onDone();
     });
 }
 
-void PlanFiles::saveThen(const std::function<void()> &onDone, bool askForFile)
+void PlanFiles::saveAndContinue(const std::function<void()> &onDone, bool askForFile)
 {
     const auto save = [this, onDone](const QString &path) {
         if (const Result<> saved = m_session.save(path); !saved) {
@@ -85,7 +85,7 @@ void PlanFiles::saveThen(const std::function<void()> &onDone, bool askForFile)
         addToRecentPlans();
         onDone();
     };
-    if (!askForFile && !m_session.isFileChanged())
+    if (!askForFile && !m_session.hasFileChangedOnDisk())
         return save(m_session.filePath());
     if (!askForFile)
         return m_dialogs->confirm(
@@ -95,10 +95,11 @@ void PlanFiles::saveThen(const std::function<void()> &onDone, bool askForFile)
                 if (shouldOverwrite)
                     save(m_session.filePath());
             });
-    const QString suggestedName = m_session.filePath().isEmpty()
-                                      ? u"cluster.dasplan"_s
-                                      : QFileInfo(m_session.filePath()).fileName();
-    m_dialogs->saveFile(tr("Save plan"), planFilter(), u"plans"_s, suggestedName, save);
+    const QString suggestedFileName = m_session.filePath().isEmpty()
+                                          ? u"cluster.dasplan"_s
+                                          : QFileInfo(m_session.filePath()).fileName();
+    m_dialogs->saveFile(tr("Save plan"), planFileDialogFilter(), u"plans"_s, suggestedFileName,
+                        save);
 }
 
 /// Adds the plan file to the recent plans, and makes its product the default for new plans.
@@ -112,11 +113,11 @@ bool PlanFiles::eventFilter(QObject * /*watched*/, QEvent *event)
 {
     if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
         return false;
-    auto *drop = static_cast<QDropEvent *>(event);
-    for (const QUrl &url : drop->mimeData()->urls()) {
+    auto *dropEvent = static_cast<QDropEvent *>(event);
+    for (const QUrl &url : dropEvent->mimeData()->urls()) {
         if (!url.isLocalFile() || !url.fileName().endsWith(".dasplan"_L1))
             continue;
-        drop->acceptProposedAction();
+        dropEvent->acceptProposedAction();
         if (event->type() == QEvent::Drop)
             open(url.toLocalFile());
         return true;

@@ -39,7 +39,7 @@ signals:
     void opened();
 
 private:
-    void saveThen(const std::function<void()> &onDone, bool askForFile);
+    void saveAndContinue(const std::function<void()> &onDone, bool askForFile);
     void addToRecentPlans();
 
     PlanSession &m_session;

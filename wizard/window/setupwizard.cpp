@@ -29,29 +29,29 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     : m_session(session),
       m_defaultDialogs(std::make_unique<Dialogs>(this)),
       m_dialogs(m_defaultDialogs.get()),
-      m_files(new PlanFiles(session, *m_dialogs, this)),
+      m_planFiles(new PlanFiles(session, *m_dialogs, this)),
       m_homeWatch(std::make_unique<HomeWatch>(session)),
       m_homeRestore(new HomeRestore(this)),
       m_pages(new WizardPages(*this, session, pages)),
-      m_steps(new StepModel(this))
+      m_stepModel(new StepModel(this))
 {
     prepareForScreenReaders();
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
-    installEventFilter(m_files); // PlanFiles opens plan files that are dropped on the window.
+    installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.
     setWizardStyle(QWizard::ModernStyle);
     setOption(QWizard::ExtendedWatermarkPixmap);
     setOption(QWizard::NoCancelButton);
     setOption(QWizard::NoBackButtonOnStartPage);
     m_footer = new WizardFooter(*this);
-    connect(m_footer, &WizardFooter::reasonClicked, this, &SetupWizard::focusFirstIssue);
-    connect(m_footer, &WizardFooter::backClicked, this, [this] { goToNeighbour(false); });
-    connect(m_files, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
+    connect(m_footer, &WizardFooter::problemButtonClicked, this, &SetupWizard::focusFirstIssue);
+    connect(m_footer, &WizardFooter::backClicked, this, [this] { goToAdjacentStep(false); });
+    connect(m_planFiles, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
     connectPages();
     addWizardActions(*this, m_session);
     connectSession();
-    placeWizard(*this);
+    restoreWizardGeometry(*this);
     refreshSteps();
     refreshTitle();
 }
@@ -79,13 +79,13 @@ QString SetupWizard::currentStepId() const
 
 PlanPage *SetupWizard::page(const QString &stepId) const
 {
-    const int id = m_pages->idOf(stepId);
+    const int id = m_pages->pageIdForStep(stepId);
     return id < 0 ? nullptr : m_pages->at(id);
 }
 
 bool SetupWizard::isReachable(const QString &stepId) const
 {
-    const int id = m_pages->idOf(stepId);
+    const int id = m_pages->pageIdForStep(stepId);
     return id >= 0 && m_pages->isReachable(id);
 }
 
@@ -103,16 +103,16 @@ bool SetupWizard::goToStep(const QString &stepId)
     page(stepId); // Creates the page, so that QWizard can show it.
     // Restart the wizard at the step instead of calling setCurrentId(). That function leaves
     // skipped pages in QWizard's history, after which the Next button does nothing.
-    setStartId(m_pages->idOf(stepId));
+    setStartId(m_pages->pageIdForStep(stepId));
     restart();
     return true;
 }
 
-void SetupWizard::goToField(const QString &where)
+void SetupWizard::goToField(const QString &settingPath)
 {
-    const int id = m_pages->idOfField(where);
+    const int id = m_pages->pageIdForSetting(settingPath);
     if (id >= 0 && goToStep(stepIds()[id]))
-        m_pages->at(id)->focusField(where);
+        m_pages->at(id)->focusField(settingPath);
 }
 
 void SetupWizard::showOpenedPlan()
@@ -125,28 +125,30 @@ void SetupWizard::showOpenedPlan()
 void SetupWizard::setDialogs(Dialogs &dialogs)
 {
     m_dialogs = &dialogs;
-    m_files->setDialogs(dialogs);
+    m_planFiles->setDialogs(dialogs);
     for (PlanPage *page : findChildren<PlanPage *>())
         page->setDialogs(dialogs);
 }
 
 void SetupWizard::offerRecovery()
 {
-    // Offer the unsaved plan last, so that its dialog is on top and is answered first.
+    // Offer to recover the unsaved plan after reporting interrupted deployments, so that the
+    // recovery dialog is on top and is answered first.
     RolloutMarker::tellLeftBehind(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
-            m_files->open(planFile);
-        // The plan is not open yet if the user is first being asked to save changes.
+            m_planFiles->open(planFile);
+        // open() may still be asking whether to save the previous plan, so check which plan is
+        // open.
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
     m_homeRestore->offerLeftBehind(*m_dialogs);
-    m_files->offerRecovery();
+    m_planFiles->offerRecovery();
 }
 
 void SetupWizard::newPlan()
 {
-    m_files->offerToSave([this] {
+    m_planFiles->offerToSave([this] {
         m_session.start(das::newPlan());
         goToStep(stepIds().first());
     });
@@ -159,10 +161,10 @@ void SetupWizard::keyPressEvent(QKeyEvent *event)
         closeOpenPopover();
         return event->accept();
     }
-    const QWidget *focus = QApplication::focusWidget();
-    const bool acceptsEnter = qobject_cast<const QLineEdit *>(focus) != nullptr ||
-                              qobject_cast<const QAbstractSpinBox *>(focus) != nullptr ||
-                              qobject_cast<const QAbstractButton *>(focus) != nullptr;
+    const QWidget *focusedWidget = QApplication::focusWidget();
+    const bool acceptsEnter = qobject_cast<const QLineEdit *>(focusedWidget) != nullptr ||
+                              qobject_cast<const QAbstractSpinBox *>(focusedWidget) != nullptr ||
+                              qobject_cast<const QAbstractButton *>(focusedWidget) != nullptr;
     if (isEnter && !acceptsEnter)
         return event->accept();
     QWizard::keyPressEvent(event);
@@ -172,14 +174,14 @@ void SetupWizard::closeEvent(QCloseEvent *event)
 {
     if (isNavigationBlocked())
         return event->ignore();
-    if (m_mayClose || !m_session.isModified()) {
+    if (m_isCloseConfirmed || !m_session.isModified()) {
         saveWizardGeometry(*this);
         event->accept();
         return;
     }
     event->ignore();
-    m_files->offerToSave([this] {
-        m_mayClose = true;
+    m_planFiles->offerToSave([this] {
+        m_isCloseConfirmed = true;
         // Queue the call, because Qt ignores close() while it is delivering a close event.
         QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
     });
@@ -205,10 +207,10 @@ void SetupWizard::paintEvent(QPaintEvent *event)
 void SetupWizard::changeEvent(QEvent *event)
 {
     QWizard::changeEvent(event);
-    const bool affectsFrame = event->type() == QEvent::StyleChange ||
-                              event->type() == QEvent::FontChange ||
-                              event->type() == QEvent::PaletteChange;
-    if (affectsFrame && isVisible())
+    const bool hasAppearanceChanged = event->type() == QEvent::StyleChange ||
+                                      event->type() == QEvent::FontChange ||
+                                      event->type() == QEvent::PaletteChange;
+    if (hasAppearanceChanged && isVisible())
         trimWizardFrame(*this);
 }
 
@@ -222,7 +224,7 @@ void SetupWizard::connectPages()
         refresh();
         emit opened();
     });
-    connect(this, &QWizard::currentIdChanged, this, &SetupWizard::pageEntered);
+    connect(this, &QWizard::currentIdChanged, this, &SetupWizard::onPageEntered);
     m_pages->at(0);
 }
 
@@ -233,14 +235,14 @@ void SetupWizard::connectPage(PlanPage &page)
     connect(&page, &PlanPage::reloaded, this, &SetupWizard::refreshFooter);
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
-    connect(&page, &PlanPage::openPlanRequested, m_files, &PlanFiles::open);
-    connect(&page, &PlanPage::newPlanRequested, m_files, &PlanFiles::startUnsavedPlan);
+    connect(&page, &PlanPage::openPlanRequested, m_planFiles, &PlanFiles::open);
+    connect(&page, &PlanPage::newPlanRequested, m_planFiles, &PlanFiles::startUnsavedPlan);
 }
 
 void SetupWizard::addSidePanel()
 {
-    auto *menu = createPlanMenu(*this, *m_files);
-    m_sidePanel = new SidePanel(*m_steps, m_session.undoStack(), menu, this);
+    auto *menu = createPlanMenu(*this, *m_planFiles);
+    m_sidePanel = new SidePanel(*m_stepModel, m_session.undoStack(), menu, this);
     setSideWidget(m_sidePanel);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
@@ -254,15 +256,15 @@ void SetupWizard::connectSession()
     connect(&ConnectionTests::of(m_session), &ConnectionTests::changed, this,
             &SetupWizard::refresh);
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
-    connect(&m_session, &PlanSession::visitedChanged, this, &SetupWizard::refreshSteps);
+    connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSteps);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
 }
 
-void SetupWizard::pageEntered(int id)
+void SetupWizard::onPageEntered(int id)
 {
     if (id < 0) // restart() briefly sets the current page ID to -1.
         return;
-    m_session.endMerge();
+    m_session.endUndoMerging();
     if (m_pages->entries()[id].section != StepSection::Plan)
         m_session.revealMissingValues(); // The user has left the pages where values are entered.
     refresh();
@@ -279,23 +281,23 @@ void SetupWizard::refresh()
 
 void SetupWizard::refreshSteps()
 {
-    m_steps->setSteps(m_pages->steps());
+    m_stepModel->setSteps(m_pages->steps());
     m_sidePanel->setCounts(countIssues(m_session.issues()));
     // Start keyboard navigation in the step list at the current step.
     if (!m_sidePanel->stepList()->hasFocus())
-        m_sidePanel->stepList()->setCurrentIndex(m_steps->indexOfStep(currentStepId()));
+        m_sidePanel->stepList()->setCurrentIndex(m_stepModel->indexOfStep(currentStepId()));
 }
 
 void SetupWizard::refreshFooter()
 {
-    m_footer->setLeadsToReview(m_pages->reviewPageAfter(currentId()) >= 0);
+    m_footer->setNextOpensReview(m_pages->reviewPageAfter(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
         m_footer->showPage(*page, currentId() > 0, nextId() >= 0);
 }
 
 void SetupWizard::refreshTitle()
 {
-    m_sidePanel->setPlan(m_session.name(), m_session.fileStateText());
+    m_sidePanel->setPlan(m_session.name(), m_session.saveStatusText());
     setWindowTitle(tr("%1[*] - DAS Setup").arg(m_session.name()));
     setWindowModified(m_session.isModified());
 }
@@ -306,17 +308,17 @@ void SetupWizard::setTabOrders()
     if (page == nullptr)
         return;
     // The tab order is page, footer, side panel. By default, Qt would start with the footer.
-    QList<QWidget *> stops = page->tabStops();
-    stops += m_footer->tabStops() + m_sidePanel->tabStops();
-    for (qsizetype i = 0; i + 1 < stops.size(); ++i)
-        setTabOrder(stops[i], stops[i + 1]);
+    QList<QWidget *> tabOrderWidgets = page->tabStops();
+    tabOrderWidgets += m_footer->tabStops() + m_sidePanel->tabStops();
+    for (qsizetype i = 0; i + 1 < tabOrderWidgets.size(); ++i)
+        setTabOrder(tabOrderWidgets[i], tabOrderWidgets[i + 1]);
 }
 
-void SetupWizard::goToNeighbour(bool forward)
+void SetupWizard::goToAdjacentStep(bool forward)
 {
     if (forward && !currentPlanPage()->isComplete())
         return;
-    const int id = m_pages->neighbourOf(currentId(), forward);
+    const int id = m_pages->adjacentPageId(currentId(), forward);
     if (id >= 0)
         goToStep(stepIds()[id]);
 }
@@ -326,8 +328,8 @@ int SetupWizard::nextId() const
     if (const int reviewPageId = m_pages->reviewPageAfter(currentId()); reviewPageId >= 0)
         return reviewPageId;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
-        // QWizard calls nextId() before the later pages exist, so assume that those are needed.
-        if (m_pages->existingPage(id) == nullptr || m_pages->isNeeded(id))
+        // Treat a page that has not been created yet as needed, to avoid creating it here.
+        if (m_pages->existingPage(id) == nullptr || m_pages->isPageNeeded(id))
             return id;
     }
     return -1;
@@ -367,7 +369,7 @@ AllIssues &SetupWizard::allIssues()
 void SetupWizard::goToNextIssue(bool forward)
 {
     if (!currentPlanPage()->goToNextItem(forward))
-        allIssues().chooseNext(*currentPlanPage(), forward);
+        allIssues().chooseAdjacentIssue(*currentPlanPage(), forward);
 }
 
 QList<QWidget *> SetupWizard::focusAreas() const

@@ -39,14 +39,15 @@ public:
     /// Shows a step. Returns false if the ID is unknown or the current page blocks navigation.
     bool goToStep(const QString &stepId);
     bool isReachable(const QString &stepId) const;
-    /// Shows the page for the setting `where`, such as "cluster/domain", and focuses its field.
-    void goToField(const QString &where);
+    /// Shows the page for the setting `settingPath`, such as "cluster/domain", and focuses its
+    /// field.
+    void goToField(const QString &settingPath);
     /// Shows the topology page if the plan has nodes and all of them have an address.
     void showOpenedPlan();
 
     /// Replaces the desktop's dialogs, for example in tests. Does not take ownership.
     void setDialogs(Dialogs &dialogs);
-    PlanFiles &files() const { return *m_files; }
+    PlanFiles &files() const { return *m_planFiles; }
 
     void newPlan();
     /// Offers to recover the unsaved plans and interrupted deployments of earlier program runs.
@@ -54,9 +55,9 @@ public:
 
     /// Goes to the next or previous step that the plan needs. An incomplete page blocks going
     /// forward.
-    void goToNeighbour(bool forward);
-    /// Goes to the next or previous issue. A page with its own list, such as a list of file
-    /// changes, steps through that list instead.
+    void goToAdjacentStep(bool forward);
+    /// Goes to the next or previous validation issue. On a page that shows a list of its own, such
+    /// as the changed files, goes to the next or previous item of that list instead.
     void goToNextIssue(bool forward);
     /// Returns the widgets that F6 cycles through: step list, page, issues button and footer.
     QList<QWidget *> focusAreas() const;
@@ -90,7 +91,7 @@ private:
     void connectPage(PlanPage &page);
     void addSidePanel();
     void connectSession();
-    void pageEntered(int id);
+    void onPageEntered(int id);
     void refresh();
     void refreshSteps();
     void refreshFooter();
@@ -104,15 +105,15 @@ private:
     PlanSession &m_session;
     std::unique_ptr<Dialogs> m_defaultDialogs;
     Dialogs *m_dialogs;
-    PlanFiles *m_files;
+    PlanFiles *m_planFiles;
     std::unique_ptr<HomeWatch> m_homeWatch;
     HomeRestore *m_homeRestore;
     WizardPages *m_pages;
-    StepModel *m_steps;
+    StepModel *m_stepModel;
     SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
     AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.
-    bool m_mayClose = false;
+    bool m_isCloseConfirmed = false;
     bool m_hasBeenPainted = false;
 };
 

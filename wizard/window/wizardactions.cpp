@@ -46,7 +46,7 @@ private:
     SetupWizard &m_wizard;
 };
 
-void focusNextArea(const SetupWizard &wizard, bool forward)
+void focusNextWindowArea(const SetupWizard &wizard, bool forward)
 {
     const QList<QWidget *> focusAreas = wizard.focusAreas();
     const QWidget *focus = QApplication::focusWidget();
@@ -58,36 +58,37 @@ void focusNextArea(const SetupWizard &wizard, bool forward)
 }
 
 /// Adds an action for each language, labelled in that language so that its speakers can find it.
-void addLanguages(QMenu &menu, SetupWizard &wizard)
+void addLanguageActions(QMenu &menu, SetupWizard &wizard)
 {
     auto *choices = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
     const QString chosen = chosenLanguage();
-    const auto add = [&menu, &wizard, &chosen, choices](const QString &text, const QString &code) {
+    const auto addSchemeAction = [&menu, &wizard, &chosen, choices](const QString &text,
+                                                                    const QString &code) {
         QAction *action = choices->addAction(menu.addAction(text));
         action->setCheckable(true);
         action->setChecked(code == chosen);
         QObject::connect(action, &QAction::triggered, &wizard,
                          [&wizard, code] { emit wizard.languageChosen(code); });
     };
-    add(SetupWizard::tr("Same as &system"), {});
+    addSchemeAction(SetupWizard::tr("Same as &system"), {});
     menu.addSeparator();
     for (const Language &language : languages())
-        add(language.name, language.code);
+        addSchemeAction(language.name, language.code);
 }
 
-void addColours(QMenu &menu, SetupWizard &wizard)
+void addColourSchemeActions(QMenu &menu, SetupWizard &wizard)
 {
     auto *choices = new QActionGroup(&menu);
-    const auto add = [&](const QString &text, const QString &colours) {
+    const auto addSchemeAction = [&](const QString &text, const QString &schemeName) {
         QAction *action = choices->addAction(menu.addAction(text));
         action->setCheckable(true);
-        action->setChecked(colours == savedColourScheme());
+        action->setChecked(schemeName == savedColourScheme());
         QObject::connect(action, &QAction::triggered, &wizard,
-                         [colours] { setColourScheme(colours); });
+                         [schemeName] { setColourScheme(schemeName); });
     };
-    add(SetupWizard::tr("Same as &system"), {});
-    add(SetupWizard::tr("&Light"), u"light"_s);
-    add(SetupWizard::tr("Da&rk"), u"dark"_s);
+    addSchemeAction(SetupWizard::tr("Same as &system"), {});
+    addSchemeAction(SetupWizard::tr("&Light"), u"light"_s);
+    addSchemeAction(SetupWizard::tr("Da&rk"), u"dark"_s);
 }
 
 } // namespace
@@ -98,17 +99,19 @@ void addWizardActions(SetupWizard &wizard, PlanSession &session)
     const auto addShortcut = [&wizard](const QKeySequence &keys, auto function) {
         QObject::connect(new QShortcut(keys, &wizard), &QShortcut::activated, &wizard, function);
     };
-    const QStringList steps = wizard.stepIds();
-    for (qsizetype i = 0; i < std::min<qsizetype>(10, steps.size()); ++i) {
+    const QStringList stepIds = wizard.stepIds();
+    for (qsizetype i = 0; i < std::min<qsizetype>(10, stepIds.size()); ++i) {
         const auto key = static_cast<Qt::Key>(Qt::Key_0 + (i + 1) % 10);
         addShortcut(QKeyCombination(Qt::CTRL, key),
-                    [&wizard, id = steps[i]] { wizard.goToStep(id); });
+                    [&wizard, id = stepIds[i]] { wizard.goToStep(id); });
     }
-    addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Left), [&wizard] { wizard.goToNeighbour(false); });
-    addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Right), [&wizard] { wizard.goToNeighbour(true); });
-    addShortcut(Qt::Key_F6, [&wizard] { focusNextArea(wizard, true); });
+    addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Left),
+                [&wizard] { wizard.goToAdjacentStep(false); });
+    addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Right),
+                [&wizard] { wizard.goToAdjacentStep(true); });
+    addShortcut(Qt::Key_F6, [&wizard] { focusNextWindowArea(wizard, true); });
     addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F6),
-                [&wizard] { focusNextArea(wizard, false); });
+                [&wizard] { focusNextWindowArea(wizard, false); });
     addShortcut(Qt::Key_F8, [&wizard] { wizard.goToNextIssue(true); });
     addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F8), [&wizard] { wizard.goToNextIssue(false); });
     addShortcut(QKeySequence::Undo, [&session] { session.undoStack().undo(); });
@@ -123,30 +126,31 @@ void addWizardActions(SetupWizard &wizard, PlanSession &session)
 QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
 {
     auto *menu = new QMenu(&wizard);
-    const auto add = [menu, &wizard](const QString &text, const QKeySequence &keys, auto function) {
+    const auto addSchemeAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
+                                                 auto function) {
         // Add the action to the wizard too, so that its shortcut works while the menu is closed.
         wizard.addAction(menu->addAction(text, keys, &wizard, function));
     };
-    add(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
-        [&wizard] { wizard.newPlan(); });
-    add(SetupWizard::tr("&Open plan..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
-        [&files] { files.open(); });
+    addSchemeAction(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
+                    [&wizard] { wizard.newPlan(); });
+    addSchemeAction(SetupWizard::tr("&Open plan..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
+                    [&files] { files.open(); });
     QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent plan"));
     menu->addSeparator();
-    add(SetupWizard::tr("&Save plan"), QKeyCombination(Qt::CTRL, Qt::Key_S),
-        [&files] { files.save(); });
-    add(SetupWizard::tr("Save plan &as..."),
-        QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
-        [&files] { files.saveAs(); });
+    addSchemeAction(SetupWizard::tr("&Save plan"), QKeyCombination(Qt::CTRL, Qt::Key_S),
+                    [&files] { files.save(); });
+    addSchemeAction(SetupWizard::tr("Save plan &as..."),
+                    QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
+                    [&files] { files.saveAs(); });
     menu->addSeparator();
     QMenu *languageMenu = menu->addMenu(SetupWizard::tr("&Language"));
-    addLanguages(*languageMenu, wizard);
-    addColours(*menu->addMenu(SetupWizard::tr("A&ppearance")), wizard);
-    add(SetupWizard::tr("&Help"), Qt::Key_F1, [&wizard] { wizard.showHelp(); });
-    add(SetupWizard::tr("A&bout DAS Setup"), {}, [&wizard] { wizard.showAbout(); });
+    addLanguageActions(*languageMenu, wizard);
+    addColourSchemeActions(*menu->addMenu(SetupWizard::tr("A&ppearance")), wizard);
+    addSchemeAction(SetupWizard::tr("&Help"), Qt::Key_F1, [&wizard] { wizard.showHelp(); });
+    addSchemeAction(SetupWizard::tr("A&bout DAS Setup"), {}, [&wizard] { wizard.showAbout(); });
     menu->addSeparator();
-    add(SetupWizard::tr("&Close"), QKeyCombination(Qt::CTRL, Qt::Key_W),
-        [&wizard] { wizard.close(); });
+    addSchemeAction(SetupWizard::tr("&Close"), QKeyCombination(Qt::CTRL, Qt::Key_W),
+                    [&wizard] { wizard.close(); });
     QObject::connect(menu, &QMenu::aboutToShow, languageMenu, [languageMenu, &wizard] {
         languageMenu->setEnabled(!wizard.isNavigationBlocked());
     });

@@ -26,17 +26,17 @@ public:
     /// Updates the buttons for `page`. The flags tell whether a previous and a next page exist.
     void showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage);
     /// Sets whether the Next button is labelled "Review plan".
-    void setLeadsToReview(bool leadsToReview);
+    void setNextOpensReview(bool nextOpensReview);
 
 signals:
-    void reasonClicked();
+    void problemButtonClicked();
     void backClicked();
 
 private:
-    void showReason(const QString &text, const QString &iconName);
+    void showProblem(const QString &text, const QString &iconName);
 
     QWizard &m_wizard;
-    QToolButton *m_reasonButton;
+    QToolButton *m_problemButton;
     QPushButton *m_backButton;
 };
 

@@ -56,31 +56,31 @@ void flattenSeparator(const QLayout &mainLayout)
 
 void trimWizardFrame(QWizard &wizard)
 {
-    if (const QWidget *side = wizard.sideWidget()) {
-        removeMargins(side->parentWidget());
+    if (const QWidget *sidePanel = wizard.sideWidget()) {
+        removeMargins(sidePanel->parentWidget());
         // Discard the parent's cached width, which still includes the removed margins.
-        side->parentWidget()->updateGeometry();
+        sidePanel->parentWidget()->updateGeometry();
     }
     const QWizardPage *page = wizard.currentPage();
-    QWidget *frame = page != nullptr ? page->parentWidget() : nullptr;
-    if (frame == nullptr)
+    QWidget *pageFrame = page != nullptr ? page->parentWidget() : nullptr;
+    if (pageFrame == nullptr)
         return;
-    removeMargins(frame);
-    frame->setAutoFillBackground(false);
-    const QWidget *frameParent = frame->parentWidget();
+    removeMargins(pageFrame);
+    pageFrame->setAutoFillBackground(false);
+    const QWidget *frameParent = pageFrame->parentWidget();
     if (frameParent == nullptr || frameParent->layout() == nullptr)
         return;
-    if (QHBoxLayout *footer = findButtonLayout(*frameParent->layout())) {
+    if (QHBoxLayout *buttonLayout = findButtonLayout(*frameParent->layout())) {
         const Grid grid(&wizard);
         // The left margin is smaller because the flat button at the left has its own padding.
-        footer->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
-                                   grid.lines(1.5), grid.lines(2.0 / 3));
-        footer->setSpacing(grid.lines(1.0 / 2));
+        buttonLayout->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
+                                         grid.lines(1.5), grid.lines(2.0 / 3));
+        buttonLayout->setSpacing(grid.lines(1.0 / 2));
     }
     flattenSeparator(*frameParent->layout());
 }
 
-void placeWizard(QWizard &wizard)
+void restoreWizardGeometry(QWizard &wizard)
 {
     const Grid grid(&wizard);
     // The minimum width fits the tabs and toolbars of every page in every language.
@@ -91,9 +91,9 @@ void placeWizard(QWizard &wizard)
         wizard.resize(wizard.size().boundedTo(availableArea.size() * 9 / 10));
         // Qt centres a dialog without allowing for its title bar, which could end up off the
         // screen.
-        const QSize spareSize = availableArea.size() - wizard.size();
+        const QSize freeScreenSpace = availableArea.size() - wizard.size();
         wizard.move(availableArea.topLeft() +
-                    QPoint(spareSize.width() / 2, std::max(0, spareSize.height() / 3)));
+                    QPoint(freeScreenSpace.width() / 2, std::max(0, freeScreenSpace.height() / 3)));
     }
     wizard.restoreGeometry(QSettings().value(kGeometryKey).toByteArray());
     // Resize QWizard's inner widget now. Otherwise the first page is laid out for 100 x 30 pixels.

@@ -11,8 +11,8 @@ void trimWizardFrame(QWizard &wizard);
 
 /// Restores the saved window geometry, or places the window slightly above the centre of the
 /// screen. The wizard must have at least one page.
-void placeWizard(QWizard &wizard);
-/// Saves the window geometry in the settings for the next call of placeWizard().
+void restoreWizardGeometry(QWizard &wizard);
+/// Saves the window geometry in the settings for the next call of restoreWizardGeometry().
 void saveWizardGeometry(const QWizard &wizard);
 
 } // namespace das

@@ -15,10 +15,10 @@ WizardPages::WizardPages(QWizard &wizard, PlanSession &session, const QList<Page
       m_entries(entries),
       m_pages(entries.size(), nullptr)
 {
-    connect(&m_creationTimer, &QTimer::timeout, this, &WizardPages::createNextPage);
+    connect(&m_pageCreationTimer, &QTimer::timeout, this, &WizardPages::createNextPage);
 }
 
-int WizardPages::idOf(const QString &stepId) const
+int WizardPages::pageIdForStep(const QString &stepId) const
 {
     const auto found = std::ranges::find(m_entries, stepId, &PageEntry::id);
     return found == m_entries.end() ? -1
@@ -67,11 +67,11 @@ QList<Step> WizardPages::steps()
     return steps;
 }
 
-int WizardPages::idOfField(const QString &where)
+int WizardPages::pageIdForSetting(const QString &settingPath)
 {
     const QList<PlanPage *> pages = all();
-    const auto page = std::ranges::find_if(pages, [&where](const PlanPage *candidate) {
-        return isUnder(where, candidate->keyPrefixes());
+    const auto page = std::ranges::find_if(pages, [&settingPath](const PlanPage *candidate) {
+        return matchesAnyKeyPrefix(settingPath, candidate->keyPrefixes());
     });
     return page == pages.end() ? -1 : static_cast<int>(std::distance(pages.begin(), page));
 }
@@ -82,11 +82,11 @@ bool WizardPages::isReachable(int id) const
     return current < 0 || current == id || !m_pages[current]->blocksNavigation();
 }
 
-int WizardPages::neighbourOf(int id, bool forward)
+int WizardPages::adjacentPageId(int id, bool forward)
 {
     const int step = forward ? 1 : -1;
     id += step;
-    while (id >= 0 && id < m_pages.size() && !isNeeded(id))
+    while (id >= 0 && id < m_pages.size() && !isPageNeeded(id))
         id += step;
     return id < m_pages.size() ? id : -1;
 }
@@ -114,7 +114,7 @@ void WizardPages::createNextPage()
         at(static_cast<int>(std::distance(m_pages.begin(), next)));
         return;
     }
-    m_creationTimer.stop();
+    m_pageCreationTimer.stop();
     emit allPagesCreated();
 }
 

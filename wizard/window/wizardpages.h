@@ -23,7 +23,7 @@ public:
 
     const QList<PageEntry> &entries() const { return m_entries; }
     /// Returns the page ID of a step, or -1 if there is no such step.
-    int idOf(const QString &stepId) const;
+    int pageIdForStep(const QString &stepId) const;
     /// Returns the page with this ID, creating it if necessary.
     PlanPage *at(int id);
     /// Returns the page with this ID, or nullptr if it has not been created yet.
@@ -32,23 +32,23 @@ public:
     QList<PlanPage *> all();
 
     /// Returns whether the page applies to the current plan. Next and Back skip other pages.
-    bool isNeeded(int id) { return at(id)->status().state != StepState::NotNeeded; }
+    bool isPageNeeded(int id) { return at(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
-    /// Returns the ID of the page for the setting `where`, such as "cluster/domain", or -1 if no
-    /// page edits that setting.
-    int idOfField(const QString &where);
+    /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
+    /// no page edits that setting.
+    int pageIdForSetting(const QString &settingPath);
     /// Returns whether the user may go to page `id`. While the current page blocks navigation, no
     /// other page is reachable.
     bool isReachable(int id) const;
     /// Returns the ID of the nearest needed page after or before page `id`, or -1 if there is none.
-    int neighbourOf(int id, bool forward);
-    /// Returns the ID of the first review page if the Next button can skip the input pages after
-    /// page `id`. Returns -1 if one of them has errors or warnings, or if a password is missing.
+    int adjacentPageId(int id, bool forward);
+    /// Returns the ID of the first review page, so that the Next button can jump there from page
+    /// `id`. Returns -1 if a page in between has errors or warnings, or if a password is missing.
     int reviewPageAfter(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.
-    void createRemainingPages() { m_creationTimer.start(); }
+    void createRemainingPages() { m_pageCreationTimer.start(); }
 
 signals:
     void pageCreated(das::PlanPage *page);
@@ -62,7 +62,7 @@ private:
     PlanSession &m_session;
     QList<PageEntry> m_entries;
     QList<PlanPage *> m_pages; ///< The page of each entry, or nullptr if it is not created yet.
-    QTimer m_creationTimer;
+    QTimer m_pageCreationTimer;
 };
 
 } // namespace das
