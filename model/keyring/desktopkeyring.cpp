@@ -44,25 +44,25 @@ KeyringReply::Kind replyKindForError(QKeychain::Error error)
     return KeyringReply::NoKeyring;
 }
 
-/// Starts `job` and calls `done` once, with the result or after `timeout`. `extractPassword` gets
-/// the password from a successful job.
+/// Starts `job` and calls `onReply` once, with the result or after `timeout`. `extractPassword`
+/// gets the password from a successful job.
 ///
 /// A finished job deletes itself. A job that never finishes is not deleted, because the keyring
 /// service may still reply to it.
 template <typename Job, typename PasswordExtractor>
-void startJob(std::unique_ptr<Job> job, const QString &key, std::chrono::milliseconds timeout,
-              QObject *context, const Keyring::Callback &done,
-              const PasswordExtractor &extractPassword)
+void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
+                      std::chrono::milliseconds timeout, QObject *context,
+                      const Keyring::Callback &onReply, const PasswordExtractor &extractPassword)
 {
     if (!hasSessionBus()) {
-        QTimer::singleShot(0, context, [done] { done({}); });
+        QTimer::singleShot(0, context, [onReply] { onReply({}); });
         return;
     }
-    const auto replyOnce =
-        [pendingCallback = std::make_shared<Keyring::Callback>(done)](const KeyringReply &reply) {
-            if (const Keyring::Callback callback = std::exchange(*pendingCallback, nullptr))
-                callback(reply);
-        };
+    const auto replyOnce = [pendingCallback = std::make_shared<Keyring::Callback>(onReply)](
+                               const KeyringReply &reply) {
+        if (const Keyring::Callback callback = std::exchange(*pendingCallback, nullptr))
+            callback(reply);
+    };
     job->setKey(key);
     job->setInsecureFallback(false);
     QObject::connect(
@@ -82,30 +82,32 @@ QString extractNoPassword(const QKeychain::Job & /*job*/)
 
 } // namespace
 
-void DesktopKeyring::read(const QString &key, const Callback &done)
+void DesktopKeyring::read(const QString &key, const Callback &onReply)
 {
     // An empty password is treated as a missing entry, because KWallet reports a refused read as a
     // success with an empty password.
-    const Callback onRead = [done](const KeyringReply &answer) {
-        const bool isEmpty = answer.kind == KeyringReply::Done && answer.password.isEmpty();
-        done(isEmpty ? KeyringReply{KeyringReply::Absent, {}} : answer);
+    const Callback onRead = [onReply](const KeyringReply &readReply) {
+        const bool isPasswordEmpty =
+            readReply.kind == KeyringReply::Done && readReply.password.isEmpty();
+        onReply(isPasswordEmpty ? KeyringReply{KeyringReply::Absent, {}} : readReply);
     };
-    startJob(std::make_unique<QKeychain::ReadPasswordJob>(kKeyringServiceName), key, m_timeout,
-             &m_context, onRead,
-             [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
+    startKeychainJob(std::make_unique<QKeychain::ReadPasswordJob>(kKeyringServiceName), key,
+                     m_replyTimeout, &m_callbackContext, onRead,
+                     [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
 }
 
-void DesktopKeyring::write(const QString &key, const QString &password, const Callback &done)
+void DesktopKeyring::write(const QString &key, const QString &password, const Callback &onReply)
 {
     auto job = std::make_unique<QKeychain::WritePasswordJob>(kKeyringServiceName);
     job->setTextData(password);
-    startJob(std::move(job), key, m_timeout, &m_context, done, extractNoPassword);
+    startKeychainJob(std::move(job), key, m_replyTimeout, &m_callbackContext, onReply,
+                     extractNoPassword);
 }
 
-void DesktopKeyring::remove(const QString &key, const Callback &done)
+void DesktopKeyring::remove(const QString &key, const Callback &onReply)
 {
-    startJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key, m_timeout,
-             &m_context, done, extractNoPassword);
+    startKeychainJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key,
+                     m_replyTimeout, &m_callbackContext, onReply, extractNoPassword);
 }
 
 } // namespace das

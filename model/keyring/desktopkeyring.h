@@ -16,16 +16,16 @@ class DesktopKeyring : public Keyring {
 public:
     /// Creates a keyring whose requests end with KeyringReply::NoKeyring after `timeout`. Allow
     /// time for the user to unlock a locked keyring.
-    explicit DesktopKeyring(std::chrono::milliseconds timeout) : m_timeout(timeout) {}
+    explicit DesktopKeyring(std::chrono::milliseconds timeout) : m_replyTimeout(timeout) {}
 
-    void read(const QString &key, const Callback &done) override;
-    void write(const QString &key, const QString &password, const Callback &done) override;
-    void remove(const QString &key, const Callback &done) override;
+    void read(const QString &key, const Callback &onReply) override;
+    void write(const QString &key, const QString &password, const Callback &onReply) override;
+    void remove(const QString &key, const Callback &onReply) override;
 
 private:
-    std::chrono::milliseconds m_timeout;
+    std::chrono::milliseconds m_replyTimeout;
     /// The context object of all connections and timers. Destroying it cancels pending callbacks.
-    QObject m_context;
+    QObject m_callbackContext;
 };
 
 } // namespace das

@@ -33,9 +33,9 @@ public:
     virtual ~Keyring() = default;
     Q_DISABLE_COPY_MOVE(Keyring)
 
-    virtual void read(const QString &key, const Callback &done) = 0;
-    virtual void write(const QString &key, const QString &password, const Callback &done) = 0;
-    virtual void remove(const QString &key, const Callback &done) = 0;
+    virtual void read(const QString &key, const Callback &onReply) = 0;
+    virtual void write(const QString &key, const QString &password, const Callback &onReply) = 0;
+    virtual void remove(const QString &key, const Callback &onReply) = 0;
 };
 
 } // namespace das

@@ -12,37 +12,37 @@ namespace {
 
 /// Percent-encodes a user name for a keyring key such as "mysql://USER@HOST:3306", so that an "@"
 /// in the name cannot be mistaken for the start of the host.
-QString percentEncoded(const QString &user)
+QString percentEncodedUser(const QString &user)
 {
     return QString::fromLatin1(QUrl::toPercentEncoding(user));
 }
 
-QString databaseUserKey(DatabaseConnection connection, const QString &url, const QString &user)
+QString databaseKeyringKey(DatabaseConnection connection, const QString &url, const QString &user)
 {
-    if (const std::optional<DatabaseUrl> parts = readJdbcUrl(url)) {
-        connection.host = parts->host;
-        connection.port = parts->port.toInt();
+    if (const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url)) {
+        connection.host = parsedUrl->host;
+        connection.port = parsedUrl->port.toInt();
     }
-    // Oracle has one user (schema) per database. If the plan names no user, one keyring entry with
-    // the user "*" holds the password of all those users.
-    const bool isForAllUsers = user.isEmpty() && connection.type->usesUserAsDatabase;
-    if (connection.host.isEmpty() || (user.isEmpty() && !isForAllUsers))
+    // On Oracle, each database is a separate user (schema). If the plan does not specify a user
+    // name, all of those users share one password, which is stored under the user name "*".
+    const bool isKeyForAllUsers = user.isEmpty() && connection.type->usesUserAsDatabase;
+    if (connection.host.isEmpty() || (user.isEmpty() && !isKeyForAllUsers))
         return {};
     const QString host =
         connection.host.contains(u':') ? u"[%1]"_s.arg(connection.host) : connection.host;
     return u"%1://%2@%3:%4"_s.arg(connection.type->name,
-                                  isForAllUsers ? u"*"_s : percentEncoded(user), host.toLower(),
-                                  QString::number(connection.port));
+                                  isKeyForAllUsers ? u"*"_s : percentEncodedUser(user),
+                                  host.toLower(), QString::number(connection.port));
 }
 
-QString svnKey(const DeploymentSyncPlan &sync)
+QString svnKeyringKey(const DeploymentSyncPlan &sync)
 {
     const QUrl url(sync.url, QUrl::StrictMode);
     if (sync.kind != SyncKind::Svn || sync.user.isEmpty() || !url.isValid() || url.host().isEmpty())
         return {};
     const QUrl normalizedUrl =
         url.adjusted(QUrl::RemoveUserInfo | QUrl::NormalizePathSegments | QUrl::StripTrailingSlash);
-    return u"svn %1 %2"_s.arg(percentEncoded(sync.user),
+    return u"svn %1 %2"_s.arg(percentEncodedUser(sync.user),
                               normalizedUrl.toString(QUrl::FullyEncoded));
 }
 
@@ -51,18 +51,19 @@ QString svnKey(const DeploymentSyncPlan &sync)
 QString keyringKey(const ClusterPlan &plan, const QString &name)
 {
     if (name == kSvnPasswordName)
-        return svnKey(plan.deploymentSync);
+        return svnKeyringKey(plan.deploymentSync);
     for (const DatabaseConnection &connection : plan.connections) {
         if (passwordName(plan, connection) == name)
-            return databaseUserKey(connection, connection.url, connection.user);
+            return databaseKeyringKey(connection, connection.url, connection.user);
     }
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = plan.databases.*shared.member;
-        if (databasePasswordName(shared.key) != name)
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        if (databasePasswordName(sharedDatabase.key) != name)
             continue;
         const DatabaseConnection &connection = plan.connectionOf(database);
-        return databaseUserKey(connection, database.url.isEmpty() ? connection.url : database.url,
-                               userOf(plan, database));
+        return databaseKeyringKey(connection,
+                                  database.url.isEmpty() ? connection.url : database.url,
+                                  userOf(plan, database));
     }
     return {};
 }
