@@ -13,26 +13,26 @@ namespace das {
 
 namespace {
 
-/// The number of threads is high because a call to a hanging server blocks its thread for the whole
-/// time budget.
+/// The maximum number of threads of runInParallel(). The limit is high because each call to an
+/// unresponsive server blocks one thread until the connection test times out.
 constexpr qsizetype kMaxParallelCalls = 128;
 
 } // namespace
 
 Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
-                          const std::function<void(const QByteArray &line)> &onLine)
+                          const std::function<void(const QByteArray &line)> &onOutputLine)
 {
     QProcess process;
     process.setProcessEnvironment(call.environment);
     process.start(call.program, call.arguments);
     process.write(call.input);
-    const bool hasEnded = run.waitUntil([&](int ms) {
-        process.waitForReadyRead(ms);
+    const bool hasProcessExited = run.waitUntil([&](int timeoutMs) {
+        process.waitForReadyRead(timeoutMs);
         while (process.canReadLine())
-            onLine(process.readLine().trimmed());
+            onOutputLine(process.readLine().trimmed());
         return process.state() == QProcess::NotRunning;
     });
-    if (!hasEnded) {
+    if (!hasProcessExited) {
         process.kill();
         process.waitForFinished();
         return {};
@@ -49,14 +49,14 @@ Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
 void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function)
 {
     std::atomic<qsizetype> nextIndex = 0;
-    const auto processIndexes = [&] {
+    const auto callForRemainingIndexes = [&] {
         for (qsizetype i = nextIndex++; i < count; i = nextIndex++)
             function(i);
     };
     std::vector<std::thread> threads;
     for (qsizetype i = 1; i < std::min(count, kMaxParallelCalls); ++i)
-        threads.emplace_back(processIndexes);
-    processIndexes();
+        threads.emplace_back(callForRemainingIndexes);
+    callForRemainingIndexes();
     for (std::thread &thread : threads)
         thread.join();
 }

@@ -24,13 +24,13 @@ struct ProgramCall {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
 };
 
-/// Runs a program and passes each line of its standard output to `onLine`.
+/// Runs a program and passes each line of its standard output to `onOutputLine`.
 ///
 /// Standard input stays open while the program runs. If the time budget expires or `run` is
 /// cancelled, the program is killed and the call succeeds. Fails if the program cannot be started,
 /// crashes or exits with an error.
 Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
-                          const std::function<void(const QByteArray &line)> &onLine);
+                          const std::function<void(const QByteArray &line)> &onOutputLine);
 
 /// Calls `function` for each index from 0 to `count` - 1 in parallel threads, and returns when all
 /// calls have finished.
@@ -42,16 +42,17 @@ class Watchdog {
 public:
     Watchdog(const ProbeRun &run, std::function<void()> interrupt)
         : m_thread([this, &run, interrupt = std::move(interrupt)] {
-              if (!run.waitUntil([this](int ms) { return m_doneSemaphore.tryAcquire(1, ms); }))
+              if (!run.waitUntil(
+                      [this](int timeoutMs) { return m_stopSemaphore.tryAcquire(1, timeoutMs); }))
                   interrupt();
           })
     {
     }
-    ~Watchdog() { m_doneSemaphore.release(); }
+    ~Watchdog() { m_stopSemaphore.release(); }
     Q_DISABLE_COPY_MOVE(Watchdog)
 
 private:
-    QSemaphore m_doneSemaphore;
+    QSemaphore m_stopSemaphore;
     std::jthread m_thread;
 };
 

@@ -10,34 +10,36 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kToleratedSkewMs = 1000;
-constexpr qint64 kHarmfulSkewMs = 30'000;
+constexpr qint64 kToleratedClockSkewMs = 1000;
+constexpr qint64 kHarmfulClockSkewMs = 30'000;
 
 } // namespace
 
-CheckResult clockDifference(const QString &server, const QDateTime &serverTime,
-                            const QDateTime &localTime, std::chrono::milliseconds resolution)
+CheckResult checkClockDifference(const QString &server, const QDateTime &serverTime,
+                                 const QDateTime &localTime,
+                                 std::chrono::milliseconds serverTimeResolution)
 {
-    // The clock difference is only known as a range, because the server rounds its time down to a
-    // multiple of `resolution`.
-    const qint64 minDifferenceMs = localTime.msecsTo(serverTime);
-    const qint64 maxDifferenceMs = minDifferenceMs + resolution.count();
-    const qint64 differenceMs =
-        minDifferenceMs > 0 ? minDifferenceMs : std::min<qint64>(0, maxDifferenceMs);
+    // The server rounds its time down, for example to whole seconds. The true clock difference
+    // therefore lies between a minimum and a maximum, and the value closest to zero is reported.
+    const qint64 minClockDifferenceMs = localTime.msecsTo(serverTime);
+    const qint64 maxClockDifferenceMs = minClockDifferenceMs + serverTimeResolution.count();
+    const qint64 clockDifferenceMs =
+        minClockDifferenceMs > 0 ? minClockDifferenceMs : std::min<qint64>(0, maxClockDifferenceMs);
     CheckResult result;
-    result.facts.insert(u"differenceMs"_s, differenceMs);
-    const QString seconds = secondsText(std::chrono::milliseconds(std::abs(differenceMs)));
-    if (std::abs(differenceMs) <= kToleratedSkewMs) {
+    result.facts.insert(u"differenceMs"_s, clockDifferenceMs);
+    const QString differenceText =
+        secondsText(std::chrono::milliseconds(std::abs(clockDifferenceMs)));
+    if (std::abs(clockDifferenceMs) <= kToleratedClockSkewMs) {
         result.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
         return result;
     }
     result.status = ProbeStatus::Warned;
     result.summary =
-        differenceMs > 0
-            ? Text::tr("The clock of %1 is %2 ahead of this computer's").arg(server, seconds)
-            : Text::tr("The clock of %1 is %2 behind this computer's").arg(server, seconds);
+        clockDifferenceMs > 0
+            ? Text::tr("The clock of %1 is %2 ahead of this computer's").arg(server, differenceText)
+            : Text::tr("The clock of %1 is %2 behind this computer's").arg(server, differenceText);
     result.hint =
-        std::abs(differenceMs) <= kHarmfulSkewMs
+        std::abs(clockDifferenceMs) <= kHarmfulClockSkewMs
             ? Text::tr("Synchronize the clocks of all hosts (NTP)")
             : Text::tr("Synchronize the clocks of all hosts (NTP) before the first start. "
                        "Otherwise HBase rejects region servers, and events get wrong times");

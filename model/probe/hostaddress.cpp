@@ -23,15 +23,16 @@ Result<QHostInfo> lookUpHost(const QString &nameOrAddress, const ProbeRun &run)
     std::thread([nameOrAddress, promise] {
         promise->set_value(QHostInfo::fromName(nameOrAddress));
     }).detach();
-    if (run.waitUntil([&future](int ms) {
-            return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
+    if (run.waitUntil([&future](int timeoutMs) {
+            return future.wait_for(std::chrono::milliseconds(timeoutMs)) ==
+                   std::future_status::ready;
         }))
         return future.get();
     return fail(Text::tr("the name server did not respond for %1 within %2")
                     .arg(nameOrAddress, secondsText(run.budget())));
 }
 
-tl::unexpected<Error> failAsIpv6(const QString &host)
+tl::unexpected<Error> ipv6OnlyError(const QString &host)
 {
     return fail(
         Text::tr("%1 has only an IPv6 address, but the servers support only IPv4").arg(host));
@@ -41,39 +42,39 @@ tl::unexpected<Error> failAsIpv6(const QString &host)
 
 Result<QStringList> resolveName(const QString &name, const ProbeRun &run)
 {
-    const Result<QHostInfo> info = lookUpHost(name, run);
-    if (!info)
-        return tl::unexpected(info.error());
+    const Result<QHostInfo> hostInfo = lookUpHost(name, run);
+    if (!hostInfo)
+        return tl::unexpected(hostInfo.error());
     QStringList addresses;
-    for (const QHostAddress &address : info->addresses()) {
+    for (const QHostAddress &address : hostInfo->addresses()) {
         if (address.protocol() == QAbstractSocket::IPv4Protocol &&
             !addresses.contains(address.toString()))
             addresses.append(address.toString());
     }
     if (!addresses.isEmpty())
         return addresses;
-    if (!info->addresses().isEmpty())
-        return failAsIpv6(name);
+    if (!hostInfo->addresses().isEmpty())
+        return ipv6OnlyError(name);
     return fail(Text::tr("this computer cannot resolve %1").arg(name));
 }
 
-Result<QString> resolveAddress(const QString &address, const ProbeRun &run)
+Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run)
 {
-    const Result<QHostInfo> info = lookUpHost(address, run);
-    if (!info)
-        return tl::unexpected(info.error());
-    return info->hostName() == address ? QString() : info->hostName();
+    const Result<QHostInfo> hostInfo = lookUpHost(address, run);
+    if (!hostInfo)
+        return tl::unexpected(hostInfo.error());
+    return hostInfo->hostName() == address ? QString() : hostInfo->hostName();
 }
 
 Result<QString> addressOf(const QString &host, const ProbeRun &run)
 {
-    const QString plannedHost = run.task().hosts.value(host, host);
-    const QHostAddress address(plannedHost);
+    const QString plannedAddressOrName = run.task().hosts.value(host, host);
+    const QHostAddress address(plannedAddressOrName);
     if (address.protocol() == QAbstractSocket::IPv6Protocol)
-        return failAsIpv6(host);
+        return ipv6OnlyError(host);
     if (!address.isNull())
-        return plannedHost;
-    return resolveName(plannedHost, run).map([](const QStringList &addresses) {
+        return plannedAddressOrName;
+    return resolveName(plannedAddressOrName, run).map([](const QStringList &addresses) {
         return addresses.first();
     });
 }

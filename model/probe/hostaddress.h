@@ -15,7 +15,7 @@ Result<QStringList> resolveName(const QString &name, const ProbeRun &run);
 
 /// Returns the reverse DNS name of `address`, or an empty string if it has none. Fails if the time
 /// budget expires.
-Result<QString> resolveAddress(const QString &address, const ProbeRun &run);
+Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run);
 
 /// Returns the IPv4 address that the nodes will use for `host`: the host itself if it is an
 /// address, else its address in the plan, else the result of the resolver. Fails if there is no

@@ -14,7 +14,8 @@ namespace {
 /// may need. Fails if the pack cannot be read.
 Result<TableScripts> readTableScripts(const ClusterWork &work)
 {
-    // A plan without a product pack describes existing nodes, whose tables already exist.
+    // A plan without a product pack describes nodes that are already installed. Their tables exist,
+    // so no SQL scripts are needed.
     if (work.source.isEmpty())
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOf(*work.profile, work.source);
@@ -24,9 +25,9 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
     TableScripts scripts;
     for (const DatabaseServer &server : databaseServers(work.plan)) {
         for (const TableSource source : {TableSource::ServerScript, TableSource::MetricsScript}) {
-            for (const bool isStrict : {false, true}) {
-                const QString name =
-                    tableScript(*server.plan.connection().type, *work.profile, source, isStrict);
+            for (const bool useStrictModeScript : {false, true}) {
+                const QString name = tableScript(*server.plan.connection().type, *work.profile,
+                                                 source, useStrictModeScript);
                 const Result<std::optional<PackFile>> script =
                     (*pack)->read(folder.isEmpty() ? name : folder + u'/' + name);
                 if (!script)
@@ -58,30 +59,33 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const Cancel
     if (!scripts)
         return tl::unexpected(scripts.error());
     const ProbeInput input{work.plan, work.profile, work.secrets};
-    const Result<QStringList> created = createMissingDatabases(input, kProbeBudget, isCancelled);
-    if (!created)
-        return tl::unexpected(created.error());
+    const Result<QStringList> createdDatabases =
+        createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
+    if (!createdDatabases)
+        return tl::unexpected(createdDatabases.error());
     return createMissingTables(input, *scripts, isCancelled)
-        .map([&created](const QStringList &initialized) {
-            return PreparedDatabases{*created, initialized};
+        .map([&createdDatabases](const QStringList &initialized) {
+            return PreparedDatabases{*createdDatabases, initialized};
         });
 }
 
 RolloutPreparation databasePreparation(const ClusterWork &work)
 {
     return [work](const CancelCheck &isCancelled) -> Result<QString> {
-        const Result<PreparedDatabases> prepared = prepareDatabases(work, isCancelled);
-        if (!prepared)
-            return tl::unexpected(prepared.error());
-        if (const QList<ClusterPlan> manualServers =
-                serversNeedingAdministrator(work.plan); !manualServers.isEmpty())
+        const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);
+        if (!preparationResult)
+            return tl::unexpected(preparationResult.error());
+        if (const QList<ClusterPlan> serversForAdministrator =
+                serversNeedingAdministrator(work.plan);
+            !serversForAdministrator.isEmpty())
             return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
                                  "the bundles. Then deploy again without creating databases")
-                            .arg(manualServers.first().connection().type->title, kDatabasesScript));
-        return prepared->initialized.isEmpty()
+                            .arg(serversForAdministrator.first().connection().type->title,
+                                 kDatabasesScript));
+        return preparationResult->initialized.isEmpty()
                    ? QString()
                    : Text::tr("created the tables of %n databases", nullptr,
-                              int(prepared->initialized.size()));
+                              int(preparationResult->initialized.size()));
     };
 }
 

@@ -8,7 +8,7 @@ namespace das {
 /// The changes that prepareDatabases() made on the database servers.
 struct PreparedDatabases {
     /// The names of the databases that were created.
-    QStringList created;
+    QStringList createdDatabases;
     /// The names of the databases in which tables were created.
     QStringList initialized;
 };

@@ -23,14 +23,14 @@ QString probeStatusName(ProbeStatus status)
     return u"skipped"_s;
 }
 
-ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
+ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
                    CancelCheck isCancelled)
     : m_task(std::move(task)),
-      m_budget(budget),
-      m_sink(std::move(sink)),
+      m_timeBudget(budget),
+      m_onReport(std::move(onReport)),
       m_isCancelled(std::move(isCancelled))
 {
-    m_clock.start();
+    m_elapsedTimer.start();
 }
 
 ProbeRun ProbeRun::subRun(std::chrono::milliseconds budget) const
@@ -42,12 +42,13 @@ int ProbeRun::remainingMs() const
 {
     if (isCancelled())
         return 0;
-    return int(std::max<qint64>(0, m_budget.count() - m_clock.elapsed()));
+    return int(std::max<qint64>(0, m_timeBudget.count() - m_elapsedTimer.elapsed()));
 }
 
-bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
+bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitFor) const
 {
-    // The time budget and cancellation are checked after each interval.
+    // The wait is split into intervals of this length, so that a timeout or cancellation is noticed
+    // promptly.
     constexpr int kPollIntervalMs = 50;
     while (const int timeLeftMs = remainingMs()) {
         if (waitFor(std::min(kPollIntervalMs, timeLeftMs)))
@@ -61,20 +62,20 @@ void ProbeRun::report(const QString &check, ProbeStatus status, const QString &s
 {
     const auto checkDefinition = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
     Q_ASSERT(checkDefinition != m_task.checks.cend());
-    const qint64 now = m_clock.elapsed();
-    const std::chrono::milliseconds duration(now - m_lastReportMs);
-    m_lastReportMs = now;
-    m_reportedChecks.append(check);
-    if (m_sink)
-        m_sink({m_task.probe, check, checkDefinition->title, m_task.target, m_task.where, status,
-                summary, hint, facts, duration});
+    const qint64 elapsedMs = m_elapsedTimer.elapsed();
+    const std::chrono::milliseconds duration(elapsedMs - m_elapsedMsAtLastReport);
+    m_elapsedMsAtLastReport = elapsedMs;
+    m_reportedCheckIds.append(check);
+    if (m_onReport)
+        m_onReport({m_task.probe, check, checkDefinition->title, m_task.target, m_task.where,
+                    status, summary, hint, facts, duration});
 }
 
-void ProbeRun::skipRest(const QString &skipReason)
+void ProbeRun::skipRemainingChecks(const QString &skipReason)
 {
-    const QStringList reportedChecks = m_reportedChecks;
+    const QStringList reportedCheckIds = m_reportedCheckIds;
     for (const ProbeCheck &check : std::as_const(m_task.checks)) {
-        if (!reportedChecks.contains(check.id))
+        if (!reportedCheckIds.contains(check.id))
             report(check.id, ProbeStatus::Skipped, skipReason);
     }
 }
@@ -83,12 +84,12 @@ void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeFault &faul
                                     const QString &skipReason, const QJsonObject &facts)
 {
     report(check, ProbeStatus::Failed, fault.summary, fault.hint, facts);
-    skipRest(skipReason);
+    skipRemainingChecks(skipReason);
 }
 
 QString ProbeRun::redacted(const QString &externalText) const
 {
-    constexpr qsizetype kMaxLength = 200;
+    constexpr qsizetype kMaxTextLength = 200;
     QString text = externalText;
     for (const QString &secret : m_task.secrets) {
         if (!secret.isEmpty())
@@ -101,7 +102,7 @@ QString ProbeRun::redacted(const QString &externalText) const
         },
         u' ');
     text = text.simplified();
-    return text.size() > kMaxLength ? text.first(kMaxLength - 1) + u'…' : text;
+    return text.size() > kMaxTextLength ? text.first(kMaxTextLength - 1) + u'…' : text;
 }
 
 QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)

@@ -123,10 +123,10 @@ struct Probe {
 /// forwards the results of the checks to a callback. Use it only in the thread that runs the task.
 class ProbeRun {
 public:
-    using Sink = std::function<void(const ProbeReport &)>;
+    using ReportCallback = std::function<void(const ProbeReport &)>;
 
-    /// Starts the time budget. If `sink` is empty, the reports are discarded.
-    ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
+    /// Starts the time budget. If `onReport` is empty, the reports are discarded.
+    ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
              CancelCheck isCancelled = {});
 
     /// Returns a child run with a separate time budget, for limiting the duration of single steps.
@@ -134,14 +134,15 @@ public:
     /// it.
     ProbeRun subRun(std::chrono::milliseconds budget) const;
 
-    std::chrono::milliseconds budget() const { return m_budget; }
+    std::chrono::milliseconds budget() const { return m_timeBudget; }
     /// Returns the remaining time budget in milliseconds, or 0 if it has expired or the run was
     /// cancelled.
     int remainingMs() const;
     bool isCancelled() const { return m_isCancelled && m_isCancelled(); }
-    /// Calls `waitFor` repeatedly until it returns true. Each call may block for at most `ms`
-    /// milliseconds. Returns false if the time budget expires or the run is cancelled first.
-    bool waitUntil(const std::function<bool(int ms)> &waitFor) const;
+    /// Calls `waitFor` repeatedly until it returns true. Each call may block for at most
+    /// `timeoutMs` milliseconds. Returns false if the time budget expires or the run is cancelled
+    /// first.
+    bool waitUntil(const std::function<bool(int timeoutMs)> &waitFor) const;
     const ProbeTask &task() const { return m_task; }
 
     /// Reports the result of the check with the ID `check`. Its duration is the time since the
@@ -149,7 +150,7 @@ public:
     void report(const QString &check, ProbeStatus status, const QString &summary,
                 const QString &hint = {}, const QJsonObject &facts = {});
     /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
-    void skipRest(const QString &skipReason);
+    void skipRemainingChecks(const QString &skipReason);
     /// Reports `check` as failed, and all remaining checks as skipped with `skipReason`.
     void failAndSkipRemaining(const QString &check, const ProbeFault &fault,
                               const QString &skipReason, const QJsonObject &facts = {});
@@ -160,12 +161,12 @@ public:
 
 private:
     ProbeTask m_task;
-    std::chrono::milliseconds m_budget;
-    Sink m_sink;
+    std::chrono::milliseconds m_timeBudget;
+    ReportCallback m_onReport;
     CancelCheck m_isCancelled;
-    QElapsedTimer m_clock;
-    qint64 m_lastReportMs = 0;
-    QStringList m_reportedChecks;
+    QElapsedTimer m_elapsedTimer;
+    qint64 m_elapsedMsAtLastReport = 0;
+    QStringList m_reportedCheckIds;
 };
 
 /// Returns the IP addresses that the plan assigns in its hosts table and to its nodes, keyed by

@@ -9,14 +9,16 @@ const QList<Probe> &probeCatalog()
     return probes;
 }
 
-QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &only)
+QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selectedProbeNames)
 {
     QList<ProbeTask> tasks;
     for (const Probe &probe : probeCatalog()) {
         // Selecting the HBase test also selects the ZooKeeper test, because the HBase servers are
         // found through ZooKeeper.
-        const bool isNeededByHBase = probe.name == "zookeeper"_L1 && only.contains("hbase"_L1);
-        if (only.isEmpty() || only.contains(probe.name) || isNeededByHBase)
+        const bool isNeededByHBase =
+            probe.name == "zookeeper"_L1 && selectedProbeNames.contains("hbase"_L1);
+        if (selectedProbeNames.isEmpty() || selectedProbeNames.contains(probe.name) ||
+            isNeededByHBase)
             tasks.append(probe.tasks(input));
     }
     return tasks;

@@ -28,9 +28,9 @@ Probe hostsProbe();
 /// Returns all connection tests, in the order in which their reports are shown.
 const QList<Probe> &probeCatalog();
 
-/// Returns the tasks of the connection tests named in `only`, or of all tests if `only` is empty.
-/// The HBase test always includes the ZooKeeper test, because it does not report ZooKeeper failures
-/// itself.
-QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &only = {});
+/// Returns the tasks of the connection tests named in `selectedProbeNames`, or of all tests if
+/// `selectedProbeNames` is empty. The HBase test always includes the ZooKeeper test, because it
+/// does not report ZooKeeper failures itself.
+QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selectedProbeNames = {});
 
 } // namespace das

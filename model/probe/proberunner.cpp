@@ -16,27 +16,28 @@ constexpr int kMaxProbeThreads = 128;
 
 ProbeRunner::ProbeRunner()
 {
-    m_pool.setMaxThreadCount(kMaxProbeThreads);
+    m_threadPool.setMaxThreadCount(kMaxProbeThreads);
 }
 
 ProbeRunner::~ProbeRunner()
 {
-    for (QFuture<ProbeReport> &future : m_futures)
+    for (QFuture<ProbeReport> &future : m_taskFutures)
         future.cancel();
-    m_pool.waitForDone();
+    m_threadPool.waitForDone();
 }
 
 QFuture<ProbeReport> ProbeRunner::start(const ProbeTask &task, std::chrono::milliseconds budget)
 {
-    m_futures.removeIf([](const QFuture<ProbeReport> &future) { return future.isFinished(); });
-    m_futures.append(QtConcurrent::run(&m_pool, [task, budget](QPromise<ProbeReport> &promise) {
-        ProbeRun run(
-            task, budget, [&promise](const ProbeReport &report) { promise.addResult(report); },
-            [&promise] { return promise.isCanceled(); });
-        task.run(run);
-        run.skipRest(Text::tr("Not tested"));
-    }));
-    return m_futures.last();
+    m_taskFutures.removeIf([](const QFuture<ProbeReport> &future) { return future.isFinished(); });
+    m_taskFutures.append(
+        QtConcurrent::run(&m_threadPool, [task, budget](QPromise<ProbeReport> &promise) {
+            ProbeRun run(
+                task, budget, [&promise](const ProbeReport &report) { promise.addResult(report); },
+                [&promise] { return promise.isCanceled(); });
+            task.run(run);
+            run.skipRemainingChecks(Text::tr("Not tested"));
+        }));
+    return m_taskFutures.last();
 }
 
 } // namespace das

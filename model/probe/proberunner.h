@@ -11,7 +11,7 @@
 namespace das {
 
 /// The default time budget of one connection test task.
-inline constexpr std::chrono::milliseconds kProbeBudget{5000};
+inline constexpr std::chrono::milliseconds kDefaultProbeTimeout{5000};
 
 /// Runs connection test tasks in parallel, each in its own thread.
 class ProbeRunner {
@@ -25,11 +25,11 @@ public:
     /// as the check is done. Checks that were not performed are reported as skipped. Cancel the
     /// future to stop the task.
     QFuture<ProbeReport> start(const ProbeTask &task,
-                               std::chrono::milliseconds budget = kProbeBudget);
+                               std::chrono::milliseconds budget = kDefaultProbeTimeout);
 
 private:
-    QThreadPool m_pool;
-    QList<QFuture<ProbeReport>> m_futures;
+    QThreadPool m_threadPool;
+    QList<QFuture<ProbeReport>> m_taskFutures;
 };
 
 } // namespace das

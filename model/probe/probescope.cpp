@@ -7,44 +7,46 @@ namespace das {
 
 namespace {
 
-/// Returns the plan's host addresses whose host name occurs in one of `texts`, keyed by host name.
-QMap<QString, QString> plannedAddressesUsedIn(const QStringList &texts, const ClusterPlan &plan)
+/// Returns the plan's host addresses whose host name occurs in one of `hostNamesOrUrls`, keyed by
+/// host name.
+QMap<QString, QString> plannedAddressesUsedIn(const QStringList &hostNamesOrUrls,
+                                              const ClusterPlan &plan)
 {
-    const QString joinedTexts = texts.join(u' ');
+    const QString searchedText = hostNamesOrUrls.join(u' ');
     QMap<QString, QString> addresses = plannedHostAddresses(plan);
-    addresses.removeIf([&joinedTexts](auto entry) { return !joinedTexts.contains(entry.key()); });
+    addresses.removeIf([&searchedText](auto entry) { return !searchedText.contains(entry.key()); });
     return addresses;
 }
 
-ProbeScope databaseScope(const ProbeInput &input)
+ProbeScope databaseTestScope(const ProbeInput &input)
 {
     ProbeScope scope;
     scope.plan.connections = input.plan.connections;
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
-    // Only the node settings that affect the database test are copied: those of the node's local
-    // database, and those that determine its number of connections.
+    // Copies only the node settings that the database test depends on: the node's local registry
+    // database, and the node's roles, which determine how many connections it opens.
     for (const NodePlan &node : input.plan.nodes) {
-        NodePlan reducedNode;
-        reducedNode.id = node.id;
-        reducedNode.roles = node.roles;
-        reducedNode.database = node.database;
-        reducedNode.databaseUser = node.databaseUser;
-        reducedNode.databaseSchema = node.databaseSchema;
-        reducedNode.databaseUrl = node.databaseUrl;
-        scope.plan.nodes.append(reducedNode);
+        NodePlan nodeWithDatabaseSettings;
+        nodeWithDatabaseSettings.id = node.id;
+        nodeWithDatabaseSettings.roles = node.roles;
+        nodeWithDatabaseSettings.database = node.database;
+        nodeWithDatabaseSettings.databaseUser = node.databaseUser;
+        nodeWithDatabaseSettings.databaseSchema = node.databaseSchema;
+        nodeWithDatabaseSettings.databaseUrl = node.databaseUrl;
+        scope.plan.nodes.append(nodeWithDatabaseSettings);
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
-    const ClusterPlan expandedPlan = withConnectionsForUrls(input.plan);
-    for (const DatabaseConnection &connection : expandedPlan.connections)
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(input.plan);
+    for (const DatabaseConnection &connection : planWithUrlConnections.connections)
         scope.addresses.insert(plannedAddressesUsedIn({connection.host}, input.plan));
     return scope;
 }
 
-/// Returns the plan settings on which the ZooKeeper, HBase and HDFS tests depend. They include all
-/// planned host addresses, because Hadoop may respond with any host name.
-ProbeScope hadoopScope(const ProbeInput &input)
+/// Returns the plan settings on which the ZooKeeper, HBase and HDFS tests depend. The plan's whole
+/// hosts table is included, because these servers may refer the test to any other host.
+ProbeScope hadoopTestScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     ProbeScope scope;
@@ -55,7 +57,7 @@ ProbeScope hadoopScope(const ProbeInput &input)
     return scope;
 }
 
-ProbeScope svnScope(const ProbeInput &input)
+ProbeScope svnTestScope(const ProbeInput &input)
 {
     const DeploymentSyncPlan &sync = input.plan.deploymentSync;
     ProbeScope scope;
@@ -71,7 +73,7 @@ ProbeScope svnScope(const ProbeInput &input)
 
 /// Returns the plan settings on which the host name test depends: all host names and ports, and the
 /// installation folders, in which the test looks for running nodes.
-ProbeScope hostsScope(const ProbeInput &input)
+ProbeScope hostsTestScope(const ProbeInput &input)
 {
     ProbeScope scope;
     scope.plan.connections = withConnectionsForUrls(input.plan).connections;
@@ -102,26 +104,27 @@ ProbeScope probeScope(const QString &probe, const ProbeInput &input)
 {
     ProbeScope scope{input.plan, input.secrets, {}};
     if (probe == kDatabaseProbe)
-        scope = databaseScope(input);
+        scope = databaseTestScope(input);
     else if (probe == "zookeeper"_L1 || probe == "hbase"_L1 || probe == "hdfs"_L1)
-        scope = hadoopScope(input);
+        scope = hadoopTestScope(input);
     else if (probe == "svn"_L1)
-        scope = svnScope(input);
+        scope = svnTestScope(input);
     else if (probe == "hosts"_L1)
-        scope = hostsScope(input);
+        scope = hostsTestScope(input);
     scope.plan.product = input.plan.product;
     return scope;
 }
 
-QString missingPassword(const QString &probe, const ProbeInput &input)
+QString firstMissingPasswordName(const QString &probe, const ProbeInput &input)
 {
-    QStringList needed;
+    QStringList requiredPasswordNames;
     if (probe == kDatabaseProbe)
-        needed = databasePasswordNames(input.plan);
+        requiredPasswordNames = databasePasswordNames(input.plan);
     else if (probe == "svn"_L1 && input.plan.deploymentSync.kind == SyncKind::Svn)
-        needed.append(kSvnPasswordName);
-    needed.removeIf([&input](const QString &name) { return input.secrets.contains(name); });
-    return needed.value(0);
+        requiredPasswordNames.append(kSvnPasswordName);
+    requiredPasswordNames.removeIf(
+        [&input](const QString &name) { return input.secrets.contains(name); });
+    return requiredPasswordNames.value(0);
 }
 
 } // namespace das

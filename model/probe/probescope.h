@@ -25,6 +25,6 @@ ProbeScope probeScope(const QString &probe, const ProbeInput &input);
 
 /// Returns the name of the first password that the connection test needs and `input` lacks, such as
 /// kDatabasePasswordName. Returns an empty string if no password is missing.
-QString missingPassword(const QString &probe, const ProbeInput &input);
+QString firstMissingPasswordName(const QString &probe, const ProbeInput &input);
 
 } // namespace das

@@ -34,10 +34,10 @@ SocketFailure toSocketFailure(QAbstractSocket::SocketError error)
     }
 }
 
-/// Returns whether a waitFor...() call of the socket only timed out. A missing error code also
-/// counts as a timeout: Qt sets none if only TLS protocol data arrived, and Qt 6.8 may set none on
-/// a busy computer.
-bool isPlainTimeout(const QAbstractSocket &socket)
+/// Returns whether a waitFor...() call of the socket ended with a timeout rather than a real error.
+/// An unset error code also counts as a timeout, because Qt sets none when only TLS protocol data
+/// arrived (or, in Qt 6.8, on a busy computer).
+bool isTimeoutWithoutError(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||
            socket.error() == QAbstractSocket::UnknownSocketError;
@@ -71,11 +71,11 @@ bool ProbeSocket::connectToHost()
     QObject::connect(m_socket.get(), &QAbstractSocket::connected, &loop, &QEventLoop::quit);
     QObject::connect(m_socket.get(), &QAbstractSocket::errorOccurred, &loop, &QEventLoop::quit);
     m_socket->connectToHost(m_address, quint16(m_port));
-    m_run.waitUntil([this, &loop](int ms) {
+    m_run.waitUntil([this, &loop](int timeoutMs) {
         if (m_socket->state() != QAbstractSocket::ConnectingState &&
             m_socket->state() != QAbstractSocket::HostLookupState)
             return true;
-        QTimer::singleShot(ms, &loop, &QEventLoop::quit);
+        QTimer::singleShot(timeoutMs, &loop, &QEventLoop::quit);
         loop.exec();
         return false;
     });
@@ -94,7 +94,7 @@ bool ProbeSocket::startTls()
     socket.setPeerVerifyMode(QSslSocket::VerifyNone);
     socket.startClientEncryption();
     return waitUntil([&socket] { return socket.isEncrypted(); },
-                     [&socket](int ms) { return socket.waitForEncrypted(ms); },
+                     [&socket](int timeoutMs) { return socket.waitForEncrypted(timeoutMs); },
                      SocketFailure::Slow);
 }
 
@@ -109,14 +109,16 @@ bool ProbeSocket::write(const QByteArray &bytes)
 {
     m_socket->write(bytes);
     return waitUntil([this] { return m_socket->bytesToWrite() == 0; },
-                     [this](int ms) { return m_socket->waitForBytesWritten(ms); },
+                     [this](int timeoutMs) { return m_socket->waitForBytesWritten(timeoutMs); },
                      SocketFailure::Slow);
 }
 
 bool ProbeSocket::waitForBytes()
 {
     const auto hasBytes = [this] { return m_socket->bytesAvailable() > 0; };
-    const auto waitFor = [&](int ms) { return m_socket->waitForReadyRead(ms) || hasBytes(); };
+    const auto waitFor = [&](int timeoutMs) {
+        return m_socket->waitForReadyRead(timeoutMs) || hasBytes();
+    };
     if (!waitUntil(hasBytes, waitFor,
                    m_hasReceivedData ? SocketFailure::Slow : SocketFailure::Silent))
         return false;
@@ -125,12 +127,12 @@ bool ProbeSocket::waitForBytes()
 }
 
 bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
-                            const std::function<bool(int ms)> &waitFor,
+                            const std::function<bool(int timeoutMs)> &waitFor,
                             SocketFailure timeoutFailure)
 {
     bool hasFailed = false;
-    const bool finishedInTime = isDone() || m_run.waitUntil([&](int ms) {
-        hasFailed = !waitFor(ms) && !isPlainTimeout(*m_socket);
+    const bool finishedInTime = isDone() || m_run.waitUntil([&](int timeoutMs) {
+        hasFailed = !waitFor(timeoutMs) && !isTimeoutWithoutError(*m_socket);
         return hasFailed || isDone();
     });
     if (finishedInTime && !hasFailed)
@@ -156,21 +158,21 @@ QByteArray ProbeSocket::read(qsizetype size)
     return bytes;
 }
 
-QByteArray ProbeSocket::readUntil(const QByteArray &end, qsizetype limit)
+QByteArray ProbeSocket::readUntil(const QByteArray &terminator, qsizetype maxBytes)
 {
     QByteArray bytes;
-    while (bytes.size() < limit && !bytes.endsWith(end)) {
-        const QByteArray next = read(1);
-        if (next.isEmpty())
+    while (bytes.size() < maxBytes && !bytes.endsWith(terminator)) {
+        const QByteArray nextByte = read(1);
+        if (nextByte.isEmpty())
             break;
-        bytes.append(next);
+        bytes.append(nextByte);
     }
     return bytes;
 }
 
-QByteArray ProbeSocket::readSome(qsizetype limit)
+QByteArray ProbeSocket::readSome(qsizetype maxBytes)
 {
-    return waitForBytes() ? m_socket->read(limit) : QByteArray();
+    return waitForBytes() ? m_socket->read(maxBytes) : QByteArray();
 }
 
 bool ProbeSocket::hasBytes()
@@ -186,11 +188,11 @@ void ProbeSocket::fail(SocketFailure failure)
 ProbeFault ProbeSocket::fault(const QString &protocol) const
 {
     const QString target = hostPort(m_host, m_port);
-    const QString budget = secondsText(m_run.budget());
-    const QString networkHint =
+    const QString timeoutText = secondsText(m_run.budget());
+    const QString checkNetworkHint =
         Text::tr("Check the address %1, the firewall, and whether the host is running")
             .arg(m_address);
-    const QString loadHint =
+    const QString checkServerLoadHint =
         Text::tr("Check the port and the load of the server, or allow more time for the test");
     switch (m_failure) {
     case SocketFailure::None:
@@ -204,15 +206,17 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
             Text::tr(
                 "Check the port, and whether the server is running and listens on that address")};
     case SocketFailure::Filtered:
-        return {Text::tr("%1 did not respond within %2").arg(target, budget), networkHint};
+        return {Text::tr("%1 did not respond within %2").arg(target, timeoutText),
+                checkNetworkHint};
     case SocketFailure::Unreachable:
-        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), networkHint};
+        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), checkNetworkHint};
     case SocketFailure::Silent:
         return {Text::tr("%1 accepts the connection, but does not respond within %2")
-                    .arg(target, budget),
-                loadHint};
+                    .arg(target, timeoutText),
+                checkServerLoadHint};
     case SocketFailure::Slow:
-        return {Text::tr("%1 is too slow: not finished within %2").arg(target, budget), loadHint};
+        return {Text::tr("%1 is too slow: not finished within %2").arg(target, timeoutText),
+                checkServerLoadHint};
     case SocketFailure::Closed:
         return {
             Text::tr("%1 closes the connection before the %2 handshake").arg(target, protocol),

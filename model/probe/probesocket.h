@@ -47,11 +47,12 @@ public:
     bool write(const QByteArray &bytes);
     /// Reads exactly `size` bytes. Returns fewer only on failure.
     QByteArray read(qsizetype size);
-    /// Reads up to and including `end`, but at most `limit` bytes. Stops earlier on failure.
-    QByteArray readUntil(const QByteArray &end, qsizetype limit);
+    /// Reads up to and including `terminator`, but at most `maxBytes` bytes. Stops earlier on
+    /// failure.
+    QByteArray readUntil(const QByteArray &terminator, qsizetype maxBytes);
 
-    /// Waits for data and reads at most `limit` bytes. Returns an empty array only on failure.
-    QByteArray readSome(qsizetype limit);
+    /// Waits for data and reads at most `maxBytes` bytes. Returns an empty array only on failure.
+    QByteArray readSome(qsizetype maxBytes);
     /// Returns whether data can be read without blocking.
     bool hasBytes();
 
@@ -66,8 +67,8 @@ private:
     bool waitForBytes();
     /// Calls `waitFor`, a waiting function of the socket, until `isDone` returns true. Returns
     /// false and records the failure on a socket error or a timeout.
-    bool waitUntil(const std::function<bool()> &isDone, const std::function<bool(int ms)> &waitFor,
-                   SocketFailure timeoutFailure);
+    bool waitUntil(const std::function<bool()> &isDone,
+                   const std::function<bool(int timeoutMs)> &waitFor, SocketFailure timeoutFailure);
     void fail(SocketFailure failure);
 
     ProbeRun &m_run;

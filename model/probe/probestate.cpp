@@ -24,7 +24,7 @@ Mark toDiagramMark(ProbeStatus status)
 }
 
 /// Returns the host of a target of the form "host:port", without the brackets of an IPv6 address.
-QString hostOf(const QString &target)
+QString hostWithoutPort(const QString &target)
 {
     QString host = target.section(u':', 0, -2);
     if (host.startsWith(u'[') && host.endsWith(u']'))
@@ -43,11 +43,12 @@ QList<TestedTarget> groupByTarget(const QList<ProbeReport> &reports)
 {
     QList<TestedTarget> targets;
     for (const ProbeReport &report : reports) {
-        const auto found = std::ranges::find_if(targets, [&report](const TestedTarget &tested) {
-            return tested.probe == report.probe && tested.target == report.target;
-        });
-        if (found != targets.end())
-            found->reports.append(report);
+        const auto existingTarget =
+            std::ranges::find_if(targets, [&report](const TestedTarget &tested) {
+                return tested.probe == report.probe && tested.target == report.target;
+            });
+        if (existingTarget != targets.end())
+            existingTarget->reports.append(report);
         else
             targets.append({report.probe, report.target, {report}});
     }
@@ -70,8 +71,8 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 {
     static const QRegularExpression versionPattern(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
     for (const ProbeReport &report : reports) {
-        for (const QString &fact : {u"version"_s, u"serverVersion"_s}) {
-            const QString version = report.facts.value(fact).toString();
+        for (const QString &versionKey : {u"version"_s, u"serverVersion"_s}) {
+            const QString version = report.facts.value(versionKey).toString();
             if (const auto match = versionPattern.match(version); match.hasMatch())
                 return match.captured(1);
         }
@@ -81,46 +82,49 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 
 /// Updates the status mark of an element in the topology diagram if the report is worse than the
 /// current mark. A passed host name test is ignored, because it does not prove a connection.
-void applyReport(ElementState &element, const ProbeReport &worst)
+void applyReportToElement(ElementState &element, const ProbeReport &worstCheck)
 {
-    const Mark mark = toDiagramMark(worst.status);
-    if (worst.probe == "hosts"_L1 && mark <= Mark::Passed)
+    const Mark mark = toDiagramMark(worstCheck.status);
+    if (worstCheck.probe == "hosts"_L1 && mark <= Mark::Passed)
         return;
     if (mark > element.mark && mark >= Mark::Warning)
-        element.issue = worst.summary;
+        element.issue = worstCheck.summary;
     element.mark = std::max(element.mark, mark);
 }
 
 /// Shows the ZooKeeper test results on the HBase box of the topology diagram. A failed ZooKeeper
 /// server is only a warning as long as a majority of the quorum works.
-void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &members)
+void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &zooKeeperServers)
 {
     const auto isDown = [](const TestedTarget &member) {
         return worstStatus(member.reports) == ProbeStatus::Failed;
     };
-    const auto failedCount = std::ranges::count_if(members, isDown);
-    ElementState &hbase = state.elements[kHBaseBox];
-    for (const TestedTarget &member : members) {
-        ProbeReport worst = *worstReport(member.reports);
+    const auto failedServerCount = std::ranges::count_if(zooKeeperServers, isDown);
+    ElementState &hbaseElement = state.elements[kHBaseBox];
+    for (const TestedTarget &member : zooKeeperServers) {
+        ProbeReport worstCheck = *worstReport(member.reports);
         // Only problems are shown on the HBase box, because a working ZooKeeper server does not
         // prove that HBase works.
-        if (worst.status == ProbeStatus::Passed || worst.status == ProbeStatus::Skipped)
+        if (worstCheck.status == ProbeStatus::Passed || worstCheck.status == ProbeStatus::Skipped)
             continue;
-        if (worst.status == ProbeStatus::Failed && 2 * failedCount < members.size())
-            worst.status = ProbeStatus::Warned;
-        applyReport(hbase, worst);
+        if (worstCheck.status == ProbeStatus::Failed &&
+            2 * failedServerCount < zooKeeperServers.size())
+            worstCheck.status = ProbeStatus::Warned;
+        applyReportToElement(hbaseElement, worstCheck);
     }
     const bool areAllUnreachable =
-        !members.isEmpty() && std::ranges::all_of(members, isUnreachable, &TestedTarget::reports);
-    hbase.reachable = hbase.reachable && !areAllUnreachable;
+        !zooKeeperServers.isEmpty() &&
+        std::ranges::all_of(zooKeeperServers, isUnreachable, &TestedTarget::reports);
+    hbaseElement.reachable = hbaseElement.reachable && !areAllUnreachable;
 }
 
 /// Returns the ID of the topology diagram's element that `report` concerns. `nodeIds` contains the
 /// IDs of the node boxes, as nodeBoxIds() returns them.
-QString elementOf(const ProbeReport &report, const ClusterPlan &plan, const QStringList &nodeIds)
+QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
+                         const QStringList &nodeIds)
 {
     if (report.probe == "zookeeper"_L1)
-        return quorumKey(hostOf(report.target));
+        return quorumKey(hostWithoutPort(report.target));
     if (report.probe == "hbase"_L1)
         return kHBaseBox;
     if (report.probe == "hdfs"_L1)
@@ -134,36 +138,36 @@ QString elementOf(const ProbeReport &report, const ClusterPlan &plan, const QStr
 
 ProbeStatus worstStatus(const QList<ProbeReport> &reports)
 {
-    const ProbeReport *worst = worstReport(reports);
-    return worst == nullptr ? ProbeStatus::Skipped : worst->status;
+    const ProbeReport *worstCheck = worstReport(reports);
+    return worstCheck == nullptr ? ProbeStatus::Skipped : worstCheck->status;
 }
 
 const ProbeReport *worstReport(const QList<ProbeReport> &reports)
 {
-    const auto worst = std::ranges::max_element(
+    const auto worstCheck = std::ranges::max_element(
         reports, {}, [](const ProbeReport &report) { return toDiagramMark(report.status); });
-    return worst == reports.end() ? nullptr : &*worst;
+    return worstCheck == reports.end() ? nullptr : &*worstCheck;
 }
 
-QString elementOf(const ProbeReport &report, const ClusterPlan &plan)
+QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan)
 {
-    return elementOf(report, plan, nodeBoxIds(plan));
+    return diagramElementId(report, plan, nodeBoxIds(plan));
 }
 
-TopologyState withReports(TopologyState state, const ClusterPlan &plan,
-                          const QList<ProbeReport> &reports)
+TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
+                                const QList<ProbeReport> &reports)
 {
     const QStringList nodeIds = nodeBoxIds(plan);
-    QList<TestedTarget> members;
+    QList<TestedTarget> zooKeeperServers;
     for (const TestedTarget &target : groupByTarget(reports)) {
-        const ProbeReport &worst = *worstReport(target.reports);
-        const QString id = elementOf(worst, plan, nodeIds);
+        const ProbeReport &worstCheck = *worstReport(target.reports);
+        const QString id = diagramElementId(worstCheck, plan, nodeIds);
         if (id.isEmpty())
             continue;
         ElementState &element = state.elements[id];
-        applyReport(element, worst);
-        // The host name test does not contact the service, so it cannot determine reachability or
-        // version.
+        applyReportToElement(element, worstCheck);
+        // The host name test only queries DNS and local ports, so its reports must not change
+        // whether a service is shown as reachable, or the version shown.
         if (target.probe == "hosts"_L1)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);
@@ -174,9 +178,9 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
                 element.product = report.facts.value(u"product"_s).toString();
         }
         if (target.probe == "zookeeper"_L1)
-            members.append(target);
+            zooKeeperServers.append(target);
     }
-    applyQuorumReports(state, members);
+    applyQuorumReports(state, zooKeeperServers);
     return state;
 }
 

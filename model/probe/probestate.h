@@ -18,11 +18,11 @@ const ProbeReport *worstReport(const QList<ProbeReport> &reports);
 
 /// Returns the ID of the diagram element (a box or a ZooKeeper server) that `report` concerns, or
 /// an empty string if there is none.
-QString elementOf(const ProbeReport &report, const ClusterPlan &plan);
+QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan);
 
 /// Returns `state` updated with the results of the connection tests: passed and failed connections,
 /// unreachable services, and server versions. An existing issue is only replaced by a worse one.
-TopologyState withReports(TopologyState state, const ClusterPlan &plan,
-                          const QList<ProbeReport> &reports);
+TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
+                                const QList<ProbeReport> &reports);
 
 } // namespace das

@@ -57,30 +57,31 @@ void prepareForForwarding(QTcpSocket &socket)
     socket.setReadBufferSize(kMaxBufferedBytes);
 }
 
-void forwardSocketData(QTcpSocket *from, QTcpSocket *to, qint64 maxBytes,
+void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes,
                        const std::function<QByteArray(const QByteArray &bytes)> &transform)
 {
-    const auto forward = [from, to, transform, bytesLeft = std::make_shared<qint64>(maxBytes)] {
-        if (!from->isOpen() || to->state() != QAbstractSocket::ConnectedState ||
-            to->bytesToWrite() >= kMaxBufferedBytes)
+    const auto forwardAvailableBytes = [sender, receiver, transform,
+                                        bytesLeft = std::make_shared<qint64>(maxBytes)] {
+        if (!sender->isOpen() || receiver->state() != QAbstractSocket::ConnectedState ||
+            receiver->bytesToWrite() >= kMaxBufferedBytes)
             return;
-        const QByteArray bytes = from->read(kMaxBufferedBytes);
+        const QByteArray bytes = sender->read(kMaxBufferedBytes);
         *bytesLeft -= bytes.size();
         if (*bytesLeft < 0)
-            to->abort();
+            receiver->abort();
         else
-            to->write(transform ? transform(bytes) : bytes);
+            receiver->write(transform ? transform(bytes) : bytes);
     };
-    QObject::connect(from, &QTcpSocket::readyRead, to, forward);
-    QObject::connect(to, &QTcpSocket::bytesWritten, from, forward);
-    QObject::connect(from, &QTcpSocket::disconnected, to, [from, to, transform] {
-        if (from->isOpen() && to->isOpen()) {
-            const QByteArray rest = from->readAll();
-            to->write(transform ? transform(rest) : rest);
+    QObject::connect(sender, &QTcpSocket::readyRead, receiver, forwardAvailableBytes);
+    QObject::connect(receiver, &QTcpSocket::bytesWritten, sender, forwardAvailableBytes);
+    QObject::connect(sender, &QTcpSocket::disconnected, receiver, [sender, receiver, transform] {
+        if (sender->isOpen() && receiver->isOpen()) {
+            const QByteArray unreadBytes = sender->readAll();
+            receiver->write(transform ? transform(unreadBytes) : unreadBytes);
         }
-        to->disconnectFromHost();
+        receiver->disconnectFromHost();
     });
-    forward();
+    forwardAvailableBytes();
 }
 
 } // namespace das

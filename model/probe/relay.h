@@ -12,9 +12,9 @@ class QTcpSocket;
 
 namespace das {
 
-/// A TCP port on this computer that forwards connections to a server. Client libraries connect
-/// through it, so that the plan's address for the host is used and their connections can be
-/// interrupted.
+/// A local TCP proxy that forwards connections to one server. Third-party client libraries connect
+/// through it, which lets DAS Setup choose the server's IP address and interrupt a blocked
+/// connection.
 class Relay {
 public:
     /// A callback that connects a newly accepted client to the real server. It must close the
@@ -41,9 +41,10 @@ private:
 /// Disables the proxy and limits the read buffer of a socket that will be passed to
 /// forwardSocketData().
 void prepareForForwarding(QTcpSocket &socket);
-/// Forwards the data of `from` to `to`, as fast as `to` accepts it, until `from` disconnects.
-/// Aborts `to` after more than `maxBytes`. If `transform` is set, its result is forwarded instead.
-void forwardSocketData(QTcpSocket *from, QTcpSocket *to, qint64 maxBytes,
+/// Forwards the data of `sender` to `receiver`, as fast as `receiver` accepts it, until `sender`
+/// disconnects. Aborts `receiver` after more than `maxBytes`. If `transform` is set, its result is
+/// forwarded instead.
+void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes,
                        const std::function<QByteArray(const QByteArray &bytes)> &transform = {});
 
 } // namespace das

@@ -23,7 +23,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     if (const Result<HBaseServer> master = parseHBaseMaster(bytes))
         requireServer(*master);
     fuzz::require(parseHBaseVersion(bytes).size() <= bytes.size() &&
-                      hbasePayload(bytes).size() <= bytes.size(),
+                      stripZnodeHeader(bytes).size() <= bytes.size(),
                   u"a znode says no more than is in it"_s);
     return 0;
 }

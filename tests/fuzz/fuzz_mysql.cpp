@@ -21,8 +21,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     mySqlTlsMode(text);
     const QStringList lines = text.split(u'\n');
     const QList<MySqlGrant> grants = parseGrants(lines);
-    for (const GrantMatching names :
-         {GrantMatching{}, GrantMatching{true, false}, GrantMatching{false, true}}) {
+    for (const GrantMatchRules names :
+         {GrantMatchRules{}, GrantMatchRules{true, false}, GrantMatchRules{false, true}}) {
         const QStringList missing =
             missingPrivileges(grants, lines.last(), requiredTablePrivileges(), names);
         fuzz::require(missing.size() <= requiredTablePrivileges().size(),

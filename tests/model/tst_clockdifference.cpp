@@ -39,8 +39,8 @@ private slots:
         QFETCH(const int, resolution);
         QFETCH(const QString, words);
         const QDateTime ours = QDateTime::fromMSecsSinceEpoch(1'795'000'000'000, Qt::UTC);
-        const CheckResult issue = clockDifference(u"db.test"_s, ours.addMSecs(theirs), ours,
-                                                  std::chrono::milliseconds(resolution));
+        const CheckResult issue = checkClockDifference(u"db.test"_s, ours.addMSecs(theirs), ours,
+                                                       std::chrono::milliseconds(resolution));
         QTEST(issue.status, "status");
         QTEST(issue.facts.value("differenceMs"_L1).toInt(), "difference");
         const QString text = issue.summary + u". "_s + issue.hint;

@@ -38,7 +38,7 @@ private slots:
 
     void call_contains_method_and_protocol()
     {
-        const QByteArray call = hadoopCall(7, {"a.Protocol", "getX"}, "\x08\x03");
+        const QByteArray call = encodeHadoopCall(7, {"a.Protocol", "getX"}, "\x08\x03");
         const QByteArray method =
             bytesField(1, "getX") + bytesField(2, "a.Protocol") + numberField(3, 1);
         QCOMPARE(qsizetype(call.at(3)), call.size() - 4);
@@ -124,7 +124,7 @@ private slots:
     void versions_of_old_servers_are_parsed()
     {
         QFETCH(const QByteArray, bytes);
-        QTEST(oldHadoopVersion(bytes), "expected");
+        QTEST(parseOldHadoopIpcVersion(bytes), "expected");
     }
 };
 

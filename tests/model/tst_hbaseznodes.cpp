@@ -74,8 +74,8 @@ private slots:
         if (!master)
             return;
         QCOMPARE(master->host, host);
-        QCOMPARE(master->port, master->isLegacyFormat ? 60000 : 16000);
-        QTEST(master->isLegacyFormat, "isText");
+        QCOMPARE(master->port, master->hasLegacyZnodeFormat ? 60000 : 16000);
+        QTEST(master->hasLegacyZnodeFormat, "isText");
     }
 
     void truncated_master_znode_is_rejected_or_parsed_correctly()

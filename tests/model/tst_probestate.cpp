@@ -48,7 +48,7 @@ QList<ProbeReport> quorum(const QList<ProbeStatus> &statuses)
 
 TopologyState stateWith(const QList<ProbeReport> &reports, const QList<Issue> &issues = {})
 {
-    return withReports(topologyState(plan(), issues), plan(), reports);
+    return applyProbeReports(topologyState(plan(), issues), plan(), reports);
 }
 
 constexpr auto Passed = ProbeStatus::Passed;
@@ -69,8 +69,9 @@ private slots:
         greeting.where = u"connections/main/host"_s;
         greeting.facts = {{u"product"_s, u"MariaDB"_s},
                           {u"version"_s, u"5.5.5-10.11.19-MariaDB-0+deb12u1"_s}};
-        QCOMPARE(topologyServices(plan, nullptr, withReports({}, plan, {greeting})).first().title,
-                 u"MariaDB 10.11.19"_s);
+        QCOMPARE(
+            topologyServices(plan, nullptr, applyProbeReports({}, plan, {greeting})).first().title,
+            u"MariaDB 10.11.19"_s);
     }
 
     void reports_mark_the_box_of_their_service_data()
@@ -221,13 +222,14 @@ private slots:
     {
         ClusterPlan unsynchronised = plan();
         unsynchronised.deploymentSync.kind = SyncKind::None;
-        QCOMPARE(missingPassword(u"databases"_s, {plan(), nullptr, {}}), u"mysql.password"_s);
-        QCOMPARE(missingPassword(u"svn"_s, {plan(), nullptr, {}}), u"svn.password"_s);
-        QCOMPARE(missingPassword(u"svn"_s, {unsynchronised, nullptr, {}}), QString());
-        QCOMPARE(missingPassword(u"hosts"_s, {plan(), nullptr, {}}), QString());
-        QCOMPARE(
-            missingPassword(u"databases"_s, {plan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),
-            QString());
+        QCOMPARE(firstMissingPasswordName(u"databases"_s, {plan(), nullptr, {}}),
+                 u"mysql.password"_s);
+        QCOMPARE(firstMissingPasswordName(u"svn"_s, {plan(), nullptr, {}}), u"svn.password"_s);
+        QCOMPARE(firstMissingPasswordName(u"svn"_s, {unsynchronised, nullptr, {}}), QString());
+        QCOMPARE(firstMissingPasswordName(u"hosts"_s, {plan(), nullptr, {}}), QString());
+        QCOMPARE(firstMissingPasswordName(u"databases"_s,
+                                          {plan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),
+                 QString());
     }
 };
 

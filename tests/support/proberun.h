@@ -12,7 +12,7 @@ inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
     QList<ProbeReport> reports;
     ProbeRun run(task, budget, [&reports](const ProbeReport &report) { reports.append(report); });
     task.run(run);
-    run.skipRest(QStringLiteral("Not tested"));
+    run.skipRemainingChecks(QStringLiteral("Not tested"));
     return reports;
 }
 

@@ -147,7 +147,7 @@ QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
 {
     QStringList passwordNames;
     for (const QString &probe : probesWithTargets(probes)) {
-        if (const QString key = missingPassword(probe, input()); !key.isEmpty())
+        if (const QString key = firstMissingPasswordName(probe, input()); !key.isEmpty())
             passwordNames.append(key);
     }
     return passwordNames;
@@ -161,7 +161,7 @@ void ConnectionTests::start(const QStringList &probes)
         const auto run = m_latestRunByProbe.find(probe);
         const bool isAlreadyRunning = run != m_latestRunByProbe.end() && run->second.isRunning() &&
                                       run->second.scope == probeScope(probe, input());
-        if (!isAlreadyRunning && missingPassword(probe, input()).isEmpty())
+        if (!isAlreadyRunning && firstMissingPasswordName(probe, input()).isEmpty())
             startProbe(probe);
     }
     emit changed();

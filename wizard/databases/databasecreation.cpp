@@ -11,7 +11,7 @@ DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
       m_createDatabases([](const ProbeInput &input, const CancelCheck &isCancelled) {
-          return createMissingDatabases(input, kProbeBudget, isCancelled);
+          return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
       })
 {
     connect(&m_creationWatcher, &QFutureWatcherBase::finished, this,

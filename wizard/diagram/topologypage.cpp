@@ -113,7 +113,7 @@ void TopologyPage::focusConnectionTest()
 void TopologyPage::load(const ClusterPlan &plan)
 {
     const ProductProfile *profile = session().profile();
-    m_state = withReports(topologyState(plan, session().issues()), plan, m_tests.reports());
+    m_state = applyProbeReports(topologyState(plan, session().issues()), plan, m_tests.reports());
     m_rows = topologyTable(plan, profile, m_state);
     m_view->setDiagram(layoutTopology(plan, profile, m_state));
     m_table->setRows(m_rows);
@@ -219,7 +219,7 @@ std::optional<Issue> TopologyPage::testedIssueOf(const TopologyRow &row) const
     reports.removeIf([this, &row, isNode](const ProbeReport &report) {
         if (isNode || report.where.startsWith("nodes/"_L1))
             return !isNode || !matchesAnyKeyPrefix(report.where, {row.where});
-        const QString element = elementOf(report, plan());
+        const QString element = diagramElementId(report, plan());
         const bool isMember = element.startsWith(quorumKey({}));
         return element != row.boxId && !(isMember && row.boxId == kHBaseBox);
     });

@@ -19,8 +19,8 @@ QString allDatabasesExistText(qsizetype databaseCount, const QJsonObject &tableC
 {
     QStringList nonEmptyDatabases;
     for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {
-        if (const int tables = it.value().toInt(); tables > 0)
-            nonEmptyDatabases.append(it.key() + u' ' + localizedNumber(tables));
+        if (const int tableCount = it.value().toInt(); tableCount > 0)
+            nonEmptyDatabases.append(it.key() + u' ' + localizedNumber(tableCount));
     }
     QString text =
         Text::tr("All %1 databases of the plan exist").arg(localizedNumber(databaseCount));
@@ -37,13 +37,14 @@ QString formatFaultText(const char *messageTemplate, const QString &serverMessag
                         const SignInContext &signInContext)
 {
     QString text = Text::tr(messageTemplate);
-    // The placeholders are replaced in a single pass, because a value may itself contain "%3".
+    // The placeholders are replaced from left to right, and inserted text is skipped. Otherwise a
+    // "%3" inside a user name would be replaced as well.
     for (qsizetype position = 0; (position = text.indexOf(u'%', position)) >= 0;) {
-        const QChar placeholder = position + 1 < text.size() ? text.at(position + 1) : QChar();
-        const QString value = placeholder == u'1'   ? signInContext.user
-                              : placeholder == u'2' ? signInContext.target
-                              : placeholder == u'3' ? serverMessage
-                                                    : text.mid(position, 2);
+        const QChar placeholderDigit = position + 1 < text.size() ? text.at(position + 1) : QChar();
+        const QString value = placeholderDigit == u'1'   ? signInContext.user
+                              : placeholderDigit == u'2' ? signInContext.target
+                              : placeholderDigit == u'3' ? serverMessage
+                                                         : text.mid(position, 2);
         text.replace(position, 2, value);
         position += value.size();
     }
@@ -62,7 +63,7 @@ tl::unexpected<Error> failWithFault(const ProbeFault &fault)
     return fail(fault.hint.isEmpty() ? fault.summary : fault.summary + u". "_s + fault.hint);
 }
 
-QString databaseTarget(const DatabaseConnection &server)
+QString databaseHostAndPort(const DatabaseConnection &server)
 {
     return hostPort(server.host.trimmed(), server.port);
 }
@@ -78,16 +79,16 @@ void reportResult(ProbeRun &run, const QString &check, const CheckResult &result
 }
 
 void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                     const QString &remedy, const QJsonObject &facts)
+                     const QString &fixHint, const QJsonObject &facts)
 {
     if (tlsMode.checksCertificate)
-        run.report(kTlsCheck, ProbeStatus::Warned,
+        run.report(kTlsCheckId, ProbeStatus::Warned,
                    Text::tr("Encrypted with %1; the driver also checks the certificate, which this "
                             "test does not")
                        .arg(version),
-                   remedy, facts);
+                   fixHint, facts);
     else
-        run.report(kTlsCheck, ProbeStatus::Passed,
+        run.report(kTlsCheckId, ProbeStatus::Passed,
                    Text::tr("Encrypted with %1; the certificate is not checked").arg(version), {},
                    facts);
 }
@@ -102,99 +103,109 @@ QString abbreviatedList(const QStringList &names)
     return joinFirstNames(names, 5);
 }
 
-CheckResult checkDatabasesExist(const ProbeInput &input, const FoundDatabases &found)
+CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &serverDatabases)
 {
     QStringList existingDatabases;
-    QStringList missing;
+    QStringList missingDatabaseNames;
     QString letterCaseHint;
     for (const PlannedDatabase &planned : plannedDatabases(input.plan)) {
-        (found.names.contains(planned.name) ? existingDatabases : missing).append(planned.name);
-        const qsizetype matchIndex = found.names.indexOf(QRegularExpression(
-            QRegularExpression::anchoredPattern(QRegularExpression::escape(planned.name)),
-            QRegularExpression::CaseInsensitiveOption));
-        if (matchIndex >= 0 && missing.contains(planned.name))
+        (serverDatabases.names.contains(planned.name) ? existingDatabases : missingDatabaseNames)
+            .append(planned.name);
+        const qsizetype caseInsensitiveMatchIndex =
+            serverDatabases.names.indexOf(QRegularExpression(
+                QRegularExpression::anchoredPattern(QRegularExpression::escape(planned.name)),
+                QRegularExpression::CaseInsensitiveOption));
+        if (caseInsensitiveMatchIndex >= 0 && missingDatabaseNames.contains(planned.name))
             letterCaseHint = Text::tr("The server has %1. Names are case-sensitive. ")
-                                 .arg(found.names[matchIndex]);
+                                 .arg(serverDatabases.names[caseInsensitiveMatchIndex]);
     }
-    QStringList uncreatableDatabases = missing;
-    uncreatableDatabases.removeIf(
-        [&found](const QString &name) { return found.mayCreate && found.mayCreate(name); });
+    QStringList uncreatableDatabases = missingDatabaseNames;
+    uncreatableDatabases.removeIf([&serverDatabases](const QString &name) {
+        return serverDatabases.mayCreate && serverDatabases.mayCreate(name);
+    });
     const QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(existingDatabases)},
-                            {u"missing"_s, QJsonArray::fromStringList(missing)},
+                            {u"missing"_s, QJsonArray::fromStringList(missingDatabaseNames)},
                             {u"notCreatable"_s, QJsonArray::fromStringList(uncreatableDatabases)},
-                            {u"tableCounts"_s, found.tableCounts}};
-    const QString totalCount = localizedNumber(existingDatabases.size() + missing.size());
-    if (missing.isEmpty())
+                            {u"tableCounts"_s, serverDatabases.tableCounts}};
+    const QString databaseCountText =
+        localizedNumber(existingDatabases.size() + missingDatabaseNames.size());
+    if (missingDatabaseNames.isEmpty())
         return {ProbeStatus::Passed,
-                allDatabasesExistText(existingDatabases.size(), found.tableCounts),
+                allDatabasesExistText(existingDatabases.size(), serverDatabases.tableCounts),
                 {},
                 facts};
-    if (!uncreatableDatabases.isEmpty() && !found.account.isEmpty())
+    if (!uncreatableDatabases.isEmpty() && !serverDatabases.account.isEmpty())
         return {ProbeStatus::Failed,
-                (found.hidesInaccessibleDatabases
+                (serverDatabases.hidesInaccessibleDatabases
                      ? Text::tr("%1 of %2 databases are missing, or not visible to %3, who cannot "
                                 "create them: %4")
                      : Text::tr("%1 of %2 databases are missing, and %3 cannot create them: %4"))
-                    .arg(localizedNumber(uncreatableDatabases.size()), totalCount, found.account,
-                         abbreviatedList(uncreatableDatabases)),
-                letterCaseHint + found.remedy, facts};
+                    .arg(localizedNumber(uncreatableDatabases.size()), databaseCountText,
+                         serverDatabases.account, abbreviatedList(uncreatableDatabases)),
+                letterCaseHint + serverDatabases.fixHint, facts};
     return {uncreatableDatabases.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
             Text::tr("%1 of %2 databases are missing: %3")
-                .arg(localizedNumber(missing.size()), totalCount, abbreviatedList(missing)),
+                .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
+                     abbreviatedList(missingDatabaseNames)),
             letterCaseHint +
                 (uncreatableDatabases.isEmpty()
                      ? Text::tr("%1 can create them: das-setup databases PLAN --create")
-                           .arg(found.account)
-                     : found.remedy),
+                           .arg(serverDatabases.account)
+                     : serverDatabases.fixHint),
             facts};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)
 {
-    const qsizetype nodes = input.plan.nodes.size();
-    const qsizetype neededConnections = nodes * limits.pools * kConnectionsPerPool;
-    const auto roundUpToHundred = [](qsizetype number) {
+    const qsizetype nodeCount = input.plan.nodes.size();
+    const qsizetype requiredConnectionCount = nodeCount * limits.poolsPerNode * kConnectionsPerPool;
+    const auto roundUpToNextHundred = [](qsizetype number) {
         constexpr qsizetype kRoundingStep = 100;
         return number / kRoundingStep * kRoundingStep + kRoundingStep;
     };
     QJsonObject facts{{u"maxConnections"_s, limits.maxConnections},
-                      {u"needed"_s, neededConnections},
-                      {u"nodes"_s, nodes},
-                      {u"poolsPerNode"_s, limits.pools},
+                      {u"needed"_s, requiredConnectionCount},
+                      {u"nodes"_s, nodeCount},
+                      {u"poolsPerNode"_s, limits.poolsPerNode},
                       {u"maxActive"_s, kConnectionsPerPool},
-                      {u"others"_s, limits.otherConnections}};
-    const auto poolExplanation = [nodes](int pools) {
+                      {u"others"_s, limits.otherClientConnectionCount}};
+    const auto explainPoolSizes = [nodeCount](int poolsPerNode) {
         return Text::tr("%1 nodes with %2 pools of %3 each. ")
-            .arg(localizedNumber(nodes), localizedNumber(pools),
+            .arg(localizedNumber(nodeCount), localizedNumber(poolsPerNode),
                  localizedNumber(kConnectionsPerPool));
     };
-    if (limits.maxConnections < neededConnections + limits.otherConnections) {
-        const qsizetype recommendedLimit =
-            roundUpToHundred(neededConnections + limits.otherConnections);
-        facts.insert(u"advised"_s, recommendedLimit);
+    if (limits.maxConnections < requiredConnectionCount + limits.otherClientConnectionCount) {
+        const qsizetype recommendedMaxConnections =
+            roundUpToNextHundred(requiredConnectionCount + limits.otherClientConnectionCount);
+        facts.insert(u"advised"_s, recommendedMaxConnections);
         return {ProbeStatus::Warned,
                 Text::tr(
                     "The server allows %1 connections. This cluster may open %2, and others use %3")
-                    .arg(localizedNumber(limits.maxConnections), localizedNumber(neededConnections),
-                         localizedNumber(limits.otherConnections)),
-                poolExplanation(limits.pools) + limits.remedy.arg(recommendedLimit), facts};
+                    .arg(localizedNumber(limits.maxConnections),
+                         localizedNumber(requiredConnectionCount),
+                         localizedNumber(limits.otherClientConnectionCount)),
+                explainPoolSizes(limits.poolsPerNode) +
+                    limits.fixHint.arg(recommendedMaxConnections),
+                facts};
     }
-    for (const SpecificConnectionLimit &specificLimit : limits.specificLimits) {
-        const qsizetype connectionsUnderLimit = nodes * specificLimit.pools * kConnectionsPerPool;
-        if (specificLimit.limit > 0 && specificLimit.limit < connectionsUnderLimit)
+    for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
+        const qsizetype requiredCountForLimit =
+            nodeCount * userOrDatabaseLimit.poolsPerNode * kConnectionsPerPool;
+        if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < requiredCountForLimit)
             return {ProbeStatus::Warned,
                     Text::tr("%1 can use %2 connections, but this cluster may open %3")
-                        .arg(specificLimit.name, localizedNumber(specificLimit.limit),
-                             localizedNumber(connectionsUnderLimit)),
-                    poolExplanation(specificLimit.pools) +
-                        specificLimit.remedy(roundUpToHundred(connectionsUnderLimit)),
+                        .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
+                             localizedNumber(requiredCountForLimit)),
+                    explainPoolSizes(userOrDatabaseLimit.poolsPerNode) +
+                        userOrDatabaseLimit.fixHint(roundUpToNextHundred(requiredCountForLimit)),
                     facts};
     }
-    return {ProbeStatus::Passed,
-            Text::tr("The server allows %1 connections. This cluster may open %2")
-                .arg(localizedNumber(limits.maxConnections), localizedNumber(neededConnections)),
-            {},
-            facts};
+    return {
+        ProbeStatus::Passed,
+        Text::tr("The server allows %1 connections. This cluster may open %2")
+            .arg(localizedNumber(limits.maxConnections), localizedNumber(requiredConnectionCount)),
+        {},
+        facts};
 }
 
 } // namespace das

@@ -13,9 +13,9 @@
 namespace das {
 
 /// The IDs of the checks that every database connection test reports, whatever the server type.
-inline const QString kServerCheck = QStringLiteral("server");
-inline const QString kTlsCheck = QStringLiteral("tls");
-inline const QString kSignInCheck = QStringLiteral("sign-in");
+inline const QString kServerCheckId = QStringLiteral("server");
+inline const QString kTlsCheckId = QStringLiteral("tls");
+inline const QString kSignInCheckId = QStringLiteral("sign-in");
 
 /// The user and the server of a sign-in attempt, for use in error messages.
 struct SignInContext {
@@ -51,7 +51,8 @@ ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
 /// checks.
 tl::unexpected<Error> failWithFault(const ProbeFault &fault);
 
-/// The use of TLS that the URL parameters request from the JDBC driver.
+/// Describes whether the JDBC driver encrypts the connection, as set by JDBC URL parameters such as
+/// useSSL.
 struct TlsMode {
     enum class Use : quint8 {
         Never,
@@ -59,24 +60,24 @@ struct TlsMode {
         Always,
     };
     Use use = Use::IfOffered;
-    /// True if a URL parameter sets the use of TLS.
+    /// True if the JDBC URL explicitly turns TLS on or off, false if the driver's default applies.
     bool isExplicit = false;
     /// True if the driver verifies the server's certificate against Java's truststore.
     bool checksCertificate = false;
 };
 
 /// Returns the server as host:port, such as "192.0.2.53:3306".
-QString databaseTarget(const DatabaseConnection &server);
+QString databaseHostAndPort(const DatabaseConnection &server);
 
-/// Reports the result of a check to `run`. Masks passwords in the text values of `result.facts`,
-/// because those values come from the server.
+/// Reports the result of a check to `run`. Passwords are masked in the report's details
+/// (`result.facts`), because those contain text from the server.
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
-/// Reports the encryption check for a connection that uses TLS. If the nodes' JDBC driver will
-/// verify the server certificate, the result is a warning with the hint `remedy`, because this test
-/// does not verify the certificate.
+/// Reports that the database connection is encrypted. This test does not verify the server
+/// certificate. If the nodes' JDBC driver will verify it, the report is therefore a warning with
+/// the hint `fixHint`.
 void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                     const QString &remedy, const QJsonObject &facts);
+                     const QString &fixHint, const QJsonObject &facts);
 
 /// Formats a number in the user's locale.
 QString localizedNumber(qsizetype value);
@@ -84,46 +85,47 @@ QString localizedNumber(qsizetype value);
 QString abbreviatedList(const QStringList &names);
 
 /// The databases that a connection test found on a server.
-struct FoundDatabases {
+struct ServerDatabases {
     /// The names of the existing databases. If a name differs from a planned name only in letter
     /// case, the user is told that names are case-sensitive.
     QStringList names;
     /// The number of tables, keyed by database name.
     QJsonObject tableCounts;
-    /// The user that would create missing databases. Empty if an administrator must create them.
+    /// The database user as whom DAS Setup would create missing databases. Empty if only an
+    /// administrator can create them.
     QString account;
     /// Returns whether the user may create a database. If unset, the user may create none.
     std::function<bool(const QString &database)> mayCreate = {};
     /// The hint to show if the user may not create a missing database.
-    QString remedy = {};
+    QString fixHint = {};
     /// True if the server hides the databases on which the user has no privileges.
     bool hidesInaccessibleDatabases = false;
 };
 /// Checks that each database of the plan exists. Warns if the user may create all missing
 /// databases, and fails otherwise.
-CheckResult checkDatabasesExist(const ProbeInput &input, const FoundDatabases &found);
+CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &serverDatabases);
 
 /// The connection limit of one database user or one database.
-struct SpecificConnectionLimit {
+struct UserOrDatabaseConnectionLimit {
     QString name;
     /// The maximum number of connections. 0 means no limit.
     qsizetype limit = 0;
     /// The number of connection pools that each node opens for this user or database.
-    int pools = 0;
+    int poolsPerNode = 0;
     /// Returns the hint that explains how to raise the limit to the given number.
-    std::function<QString(qsizetype)> remedy;
+    std::function<QString(qsizetype)> fixHint;
 };
-/// The connection limits of a database server, and the numbers of connections and pools that count
-/// against them.
+/// The connection limits of a database server, and the figures needed to decide whether the cluster
+/// would exceed them.
 struct ConnectionLimits {
     qsizetype maxConnections = 0;
     /// The number of connections that other clients currently hold.
-    qsizetype otherConnections = 0;
+    qsizetype otherClientConnectionCount = 0;
     /// The number of connection pools per node.
-    int pools = 0;
-    QList<SpecificConnectionLimit> specificLimits = {};
+    int poolsPerNode = 0;
+    QList<UserOrDatabaseConnectionLimit> userAndDatabaseLimits = {};
     /// The hint that explains how to set max_connections, with %1 for the new value.
-    QString remedy;
+    QString fixHint;
 };
 
 /// Warns if the connection pools of all nodes may open more connections than a limit allows

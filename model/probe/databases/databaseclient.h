@@ -11,9 +11,10 @@
 
 namespace das {
 
-/// A callback that returns the SQL statements that create the tables of one database. If `isStrict`
-/// is true, it uses the SQL script for MySQL servers that reject the date 0000-00-00.
-using TableStatements = std::function<Result<QStringList>(bool isStrict)>;
+/// A callback that returns the SQL statements that create the tables of one database.
+/// `useStrictModeScript` selects the script variant for MySQL in strict mode, which rejects the
+/// date 0000-00-00.
+using TableStatementsProvider = std::function<Result<QStringList>(bool useStrictModeScript)>;
 
 /// The operations for one type of database server. Each operation expects an input that contains a
 /// single server, as inputsByServer() returns it.
@@ -22,16 +23,16 @@ struct DatabaseClient {
     QStringList checks = {};
     /// Runs the connection test and reports its checks to `run`.
     void (*test)(ProbeRun &run, const ProbeInput &input) = nullptr;
-    /// Creates the missing databases and appends each name to `created`, so that the list is also
-    /// correct after a failure. Null if an administrator must create the databases.
+    /// Creates the missing databases and appends each name to `createdDatabases`, so that the list
+    /// is also correct after a failure. Null if an administrator must create the databases.
     Result<> (*createDatabases)(ProbeRun &run, const ProbeInput &input,
-                                QStringList &created) = nullptr;
+                                QStringList &createdDatabases) = nullptr;
     /// Creates the tables of a datasource if its database has none, and returns whether it did. If
     /// a statement fails, the call fails and removes the new tables. Null if an administrator must
     /// create the tables.
     Result<bool> (*createTables)(ProbeRun &run, const ProbeInput &input,
                                  const PlannedDatasource &datasource,
-                                 const TableStatements &statements) = nullptr;
+                                 const TableStatementsProvider &statements) = nullptr;
 };
 
 DatabaseClient mySqlClient();

@@ -7,7 +7,7 @@ namespace das {
 
 QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selection)
 {
-    QList<ProbeInput> inputs;
+    QList<ProbeInput> serverInputs;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
         if (!unsupportedScheme(plan, plan.connection()).isEmpty())
             continue;
@@ -18,10 +18,10 @@ QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selectio
         for (const DatabaseHost &host : selection == HostSelection::All ? hosts : hosts.first(1)) {
             serverInput.plan.connection().host = host.name;
             serverInput.plan.connection().port = host.port;
-            inputs.append(serverInput);
+            serverInputs.append(serverInput);
         }
     }
-    return inputs;
+    return serverInputs;
 }
 
 const ProductProfile &profileOrEmpty(const ProbeInput &input)
@@ -50,24 +50,25 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
             return;
         if (datasource.schema.isEmpty())
             datasource.schema = defaultSchema;
-        // A datasource without a password of its own uses the password of the connection.
+        // If no separate password is stored for this datasource, the password of the main database
+        // user is used.
         datasource.password = input.secrets.value(databasePasswordName(datasource.purpose),
                                                   connectionPassword(input));
         datasources.append(datasource);
     };
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = plan.databases.*shared.member;
-        if (shared.isNeededBy(plan))
-            addDatasource({shared.key,
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        if (sharedDatabase.isNeededBy(plan))
+            addDatasource({sharedDatabase.key,
                            databaseNameOf(plan, database),
                            jdbcUrl(plan, database),
                            database.schema,
                            userOf(plan, database),
                            {},
-                           shared.tables});
+                           sharedDatabase.tables});
     }
-    const Database &local = plan.databases.local;
-    for (const NodePlan &node : local.isEmbedded ? QList<NodePlan>() : plan.nodes)
+    const Database &localRegistry = plan.databases.local;
+    for (const NodePlan &node : localRegistry.isEmbedded ? QList<NodePlan>() : plan.nodes)
         addDatasource({u"local"_s,
                        node.database,
                        jdbcUrl(plan, node),

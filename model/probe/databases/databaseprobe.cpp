@@ -10,16 +10,16 @@ namespace das {
 
 namespace {
 
-const QString kDriverCheck{u"driver"_s};
+const QString kDriverCheckId{u"driver"_s};
 
 /// Returns all checks of a database connection test, in the order in which they are reported.
 QList<ProbeCheck> databaseChecks()
 {
-    return {{kServerCheck, Text::tr("Server")},    {kTlsCheck, Text::tr("Encryption")},
-            {kSignInCheck, Text::tr("Sign-in")},   {u"databases"_s, Text::tr("Databases")},
+    return {{kServerCheckId, Text::tr("Server")},  {kTlsCheckId, Text::tr("Encryption")},
+            {kSignInCheckId, Text::tr("Sign-in")}, {u"databases"_s, Text::tr("Databases")},
             {u"rights"_s, Text::tr("Privileges")}, {u"encoding"_s, Text::tr("Character sets")},
             {u"settings"_s, Text::tr("Settings")}, {u"connections"_s, Text::tr("Connections")},
-            {kDriverCheck, Text::tr("Driver")}};
+            {kDriverCheckId, Text::tr("Driver")}};
 }
 
 /// Tests an Oracle server with JDBC only, because Debian has no Oracle client library.
@@ -27,9 +27,9 @@ void testOracle(ProbeRun &run, const ProbeInput &input)
 {
     if (!checkServerReachable(run, input.plan.connection()))
         return;
-    if (const auto driver = testWithJdbcDriver(run, input))
-        return reportResult(run, kDriverCheck, *driver);
-    run.report(kDriverCheck, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+    if (const auto driverResult = testWithJdbcDriver(run, input))
+        return reportResult(run, kDriverCheckId, *driverResult);
+    run.report(kDriverCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
                Text::tr("Install Java on this computer, and choose the JDBC driver in the plan"));
 }
 
@@ -45,7 +45,7 @@ QList<ProbeTask> databaseTasks(const ProbeInput &input)
         checks.removeIf([&client](const ProbeCheck &check) {
             return !client.checks.isEmpty() && !client.checks.contains(check.id);
         });
-        tasks.append({kDatabaseProbe, databaseTarget(server), connectionKey(server, "host"_L1),
+        tasks.append({kDatabaseProbe, databaseHostAndPort(server), connectionKey(server, "host"_L1),
                       checks, plannedHostAddresses(input.plan), allPasswords(serverInput),
                       [serverInput, client](ProbeRun &run) { client.test(run, serverInput); }});
     }
@@ -62,18 +62,18 @@ DatabaseClient databaseClientFor(const DatabaseType &type)
         return postgresClient();
     return type.name == "sqlserver"_L1
                ? sqlServerClient()
-               : DatabaseClient{{kServerCheck, kDriverCheck}, testOracle, nullptr};
+               : DatabaseClient{{kServerCheckId, kDriverCheckId}, testOracle, nullptr};
 }
 
 std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnection &server)
 {
     ProbeSocket socket(run, server.host.trimmed(), server.port);
     if (socket.connectToHost()) {
-        run.report(kServerCheck, ProbeStatus::Passed,
-                   Text::tr("%1 accepts connections").arg(databaseTarget(server)));
+        run.report(kServerCheckId, ProbeStatus::Passed,
+                   Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
         return socket.address();
     }
-    run.failAndSkipRemaining(kServerCheck, socket.fault(server.type->title),
+    run.failAndSkipRemaining(kServerCheckId, socket.fault(server.type->title),
                              Text::tr("Requires the server"));
     return std::nullopt;
 }

@@ -9,45 +9,45 @@ namespace das {
 namespace {
 
 /// Returns a ProbeRun that provides a time budget and cancellation, but discards all reports.
-ProbeRun runWithoutReports(const ProbeInput &input, std::chrono::milliseconds budget,
+ProbeRun runWithoutReports(const ProbeInput &input, std::chrono::milliseconds timeBudget,
                            const CancelCheck &isCancelled)
 {
     ProbeTask task;
     task.hosts = plannedHostAddresses(input.plan);
     task.secrets = allPasswords(input);
-    return {task, budget, {}, isCancelled};
+    return {task, timeBudget, {}, isCancelled};
 }
 
 /// Creates the missing databases on the single server of `input`.
-Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseconds budget,
-                                 const CancelCheck &isCancelled, QStringList &created)
+Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseconds timeBudget,
+                                 const CancelCheck &isCancelled, QStringList &createdDatabases)
 {
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
         return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
-    ProbeRun run = runWithoutReports(input, budget, isCancelled);
-    return databaseClientFor(*server.type).createDatabases(run, input, created);
+    ProbeRun run = runWithoutReports(input, timeBudget, isCancelled);
+    return databaseClientFor(*server.type).createDatabases(run, input, createdDatabases);
 }
 
 /// The time budget for creating the tables of one database: about sixty statements on a busy
 /// server.
-constexpr std::chrono::milliseconds kScriptBudget = std::chrono::minutes(2);
+constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes(2);
 
-/// Returns the SQL statements of the product's table creation scripts that `sources` select. Fails
-/// if a script is missing or invalid.
+/// Returns the SQL statements of the product pack's table creation scripts, such as
+/// dbscripts/mysql.sql. `sources` selects the scripts. Fails if a script is missing or invalid.
 Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts &scripts,
-                                    const QList<TableSource> &sources, bool isStrict)
+                                    const QList<TableSource> &sources, bool useStrictModeScript)
 {
     QStringList statements;
     for (const TableSource source : sources) {
-        const QString script =
-            tableScript(*input.plan.connection().type, *input.profile, source, isStrict);
-        if (!scripts.contains(script))
+        const QString scriptPath =
+            tableScript(*input.plan.connection().type, *input.profile, source, useStrictModeScript);
+        if (!scripts.contains(scriptPath))
             return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
                                  "Choose the original pack, as downloaded")
-                            .arg(script));
+                            .arg(scriptPath));
         const Result<QStringList> scriptStatements =
-            statementsOf(*input.profile, script, scripts[script]);
+            statementsOf(*input.profile, scriptPath, scripts[scriptPath]);
         if (!scriptStatements)
             return tl::unexpected(scriptStatements.error());
         statements += *scriptStatements;
@@ -58,8 +58,8 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts 
 Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scripts,
                               const CancelCheck &isCancelled, QStringList &initializedDatabases)
 {
-    // Several datasources may share a database, so only one datasource per database is collected.
-    // Databases whose tables are not created by an SQL script are skipped.
+    // Collects one datasource per database, so that a database that several datasources use is
+    // initialized only once. Databases whose tables do not come from an SQL script are left out.
     QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableSource>> sources;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
@@ -72,11 +72,11 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scrip
     }
     const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
-        ProbeRun run = runWithoutReports(input, kScriptBudget, isCancelled);
+        ProbeRun run = runWithoutReports(input, kTableCreationTimeout, isCancelled);
         const Result<bool> didCreateTables =
-            client.createTables(run, input, datasource, [&](bool isStrict) {
+            client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
                 return tableStatements(input, scripts, sources.value(datasource.database),
-                                       isStrict);
+                                       useStrictModeScript);
             });
         if (!didCreateTables)
             return fail(datasource.database + u": "_s + didCreateTables.error().text());
@@ -94,23 +94,25 @@ bool canCreateDatabases(const DatabaseType &type)
 }
 
 Result<QStringList> createMissingDatabases(const ProbeInput &input,
-                                           std::chrono::milliseconds budget,
+                                           std::chrono::milliseconds timeBudget,
                                            const CancelCheck &isCancelled)
 {
-    QStringList created;
+    QStringList createdDatabases;
     for (const ProbeInput &server : inputsByServer(input, HostSelection::First)) {
         if (!canCreateDatabases(*server.plan.connection().type))
             continue;
-        const Result<> result = createDatabasesOnServer(server, budget, isCancelled, created);
+        const Result<> result =
+            createDatabasesOnServer(server, timeBudget, isCancelled, createdDatabases);
         if (!result) {
             Error error = result.error();
-            if (!created.isEmpty())
+            if (!createdDatabases.isEmpty())
                 error.message +=
-                    u". "_s + Text::tr("Created before that: %1").arg(created.join(u", "_s));
+                    u". "_s +
+                    Text::tr("Created before that: %1").arg(createdDatabases.join(u", "_s));
             return tl::unexpected(error);
         }
     }
-    return created;
+    return createdDatabases;
 }
 
 Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,

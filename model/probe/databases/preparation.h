@@ -20,11 +20,12 @@ bool canCreateDatabases(const DatabaseType &type);
 
 /// Creates the databases of the plan that do not exist yet, and returns their names. Skips servers
 /// on which an administrator must create them (see canCreateDatabases()). Fails if a connection,
-/// sign-in or statement fails, or if one server takes longer than `budget`. `isCancelled` may be
-/// called from other threads.
-Result<QStringList> createMissingDatabases(const ProbeInput &input,
-                                           std::chrono::milliseconds budget = kProbeBudget,
-                                           const CancelCheck &isCancelled = {});
+/// sign-in or statement fails, or if one server takes longer than `timeBudget`. `isCancelled` may
+/// be called from other threads.
+Result<QStringList>
+createMissingDatabases(const ProbeInput &input,
+                       std::chrono::milliseconds timeBudget = kDefaultProbeTimeout,
+                       const CancelCheck &isCancelled = {});
 
 /// Runs the table scripts of the product pack in each planned database that has no tables, and
 /// returns the names of those databases.

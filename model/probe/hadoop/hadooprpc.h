@@ -31,7 +31,7 @@ struct HadoopReply {
     /// "org.apache.hadoop.ipc.StandbyException".
     QString exceptionClass;
     QString message;
-    int errorDetail = 0;
+    int rpcErrorCode = 0;
     /// The serialized protobuf response of a successful call.
     QByteArray body;
 
@@ -48,18 +48,18 @@ inline constexpr int kHadoopIpcVersion = 9;
 /// Returns the bytes that open a Hadoop RPC connection as `user`, without authentication.
 QByteArray hadoopGreeting(const QString &user, const char *protocol);
 /// Returns the frame of a Hadoop RPC call. The serialized `request` must be shorter than 128 bytes.
-QByteArray hadoopCall(int callId, const HadoopMethod &method, const QByteArray &request);
+QByteArray encodeHadoopCall(int callId, const HadoopMethod &method, const QByteArray &request);
 
 /// Returns the HBase connection header followed by one call of `method` without parameters. HBase
 /// frames its messages in the same way as Hadoop.
-QByteArray hbaseCall(const HadoopMethod &method);
+QByteArray encodeHBaseCall(const HadoopMethod &method);
 /// Returns the exception class (without its package) in an HBase response frame, or an empty string
 /// if the call succeeded. Fails if `frame` is not an HBase response.
 Result<QString> parseHBaseResponse(const QByteArray &frame);
 
 /// Returns the frame size in bytes from a four-byte length prefix. Fails unless the size is between
 /// 1 byte and 1 MiB.
-Result<qsizetype> hadoopFrameSize(const QByteArray &fourBytes);
+Result<qsizetype> hadoopFrameSize(const QByteArray &lengthPrefix);
 /// Parses a Hadoop RPC response frame without its length prefix. Fails if the frame is malformed or
 /// incomplete.
 Result<HadoopReply> parseHadoopReply(const QByteArray &frame);
@@ -71,6 +71,6 @@ inline constexpr QByteArrayView kOldHadoopErrorPrefix("\xff\xff\xff\xff", 4);
 inline constexpr QByteArrayView kOldHadoopErrorSuffix("client version 9");
 /// Returns the IPC version in the version error message of an old Hadoop server, or 0 if `bytes`
 /// contain no such message.
-int oldHadoopVersion(const QByteArray &bytes);
+int parseOldHadoopIpcVersion(const QByteArray &bytes);
 
 } // namespace das

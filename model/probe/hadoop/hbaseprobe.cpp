@@ -24,7 +24,7 @@ constexpr HadoopMethod kMasterPingMethod{"MasterService", "IsMasterRunning"};
 constexpr HadoopMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
 
 /// Joins up to three items and counts the rest, as in "a, b, c and 5 more".
-QString firstThreeItemsText(const QStringList &items)
+QString joinFirstThree(const QStringList &items)
 {
     return joinFirstNames(items, 3);
 }
@@ -36,7 +36,7 @@ ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
     const QString name = hostPort(server.host, server.port);
     ProbeSocket socket(run, server.host, server.port);
     QByteArray lengthPrefix;
-    if (socket.connectToHost() && socket.write(hbaseCall(method)))
+    if (socket.connectToHost() && socket.write(encodeHBaseCall(method)))
         lengthPrefix = socket.read(4);
     const Result<qsizetype> size = hadoopFrameSize(lengthPrefix);
     QByteArray frame;
@@ -81,48 +81,48 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 /// plan. Returns false and skips the remaining checks if a name does not resolve.
 bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
 {
-    const QStringList names = registry.hosts();
+    const QStringList hostNames = registry.hosts();
     // Holds the addresses of each name according to this computer's resolver.
-    QList<QStringList> resolvedAddresses(names.size());
+    QList<QStringList> resolvedAddresses(hostNames.size());
     // The lookups get only half of the remaining time, so that the later checks can still run.
-    const std::chrono::milliseconds lookupBudget(run.remainingMs() / 2);
-    runInParallel(names.size(), [&](qsizetype i) {
+    const std::chrono::milliseconds dnsLookupTimeout(run.remainingMs() / 2);
+    runInParallel(hostNames.size(), [&](qsizetype i) {
         resolvedAddresses[i] =
-            resolveName(names.at(i), run.subRun(lookupBudget)).value_or(QStringList());
+            resolveName(hostNames.at(i), run.subRun(dnsLookupTimeout)).value_or(QStringList());
     });
-    QStringList unresolvedNames;
-    QStringList mismatches;
-    for (qsizetype i = 0; i < names.size(); ++i) {
-        // If the plan assigns an address to the name, the name need not resolve on this computer,
-        // because each node gets the address in its hosts file.
-        const QString plannedAddress = run.task().hosts.value(names[i]);
+    QStringList unresolvedHostNames;
+    QStringList addressMismatchMessages;
+    for (qsizetype i = 0; i < hostNames.size(); ++i) {
+        // A host name that does not resolve on this computer is acceptable if the plan assigns an
+        // IP address to it, because the nodes then get that address in their hosts files.
+        const QString plannedAddress = run.task().hosts.value(hostNames[i]);
         if (plannedAddress.isEmpty() && resolvedAddresses[i].isEmpty())
-            unresolvedNames.append(names[i]);
+            unresolvedHostNames.append(hostNames[i]);
         else if (!plannedAddress.isEmpty() && !resolvedAddresses[i].isEmpty() &&
                  !resolvedAddresses[i].contains(plannedAddress))
-            mismatches.append(
+            addressMismatchMessages.append(
                 Text::tr("%1 is %2 on this computer, but %3 in the plan")
-                    .arg(names[i], resolvedAddresses[i].join(", "_L1), plannedAddress));
+                    .arg(hostNames[i], resolvedAddresses[i].join(", "_L1), plannedAddress));
     }
-    const QJsonObject facts{{u"names"_s, names.join(", "_L1)}};
-    if (!unresolvedNames.isEmpty()) {
+    const QJsonObject facts{{u"names"_s, hostNames.join(", "_L1)}};
+    if (!unresolvedHostNames.isEmpty()) {
         run.failAndSkipRemaining(
             u"names"_s,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                 .arg(firstThreeItemsText(unresolvedNames)),
+                 .arg(joinFirstThree(unresolvedHostNames)),
              Text::tr("Add their addresses to the hosts table of the plan")},
             Text::tr("The names do not resolve"), facts);
         return false;
     }
-    if (!mismatches.isEmpty())
+    if (!addressMismatchMessages.isEmpty())
         run.report(
-            u"names"_s, ProbeStatus::Warned, firstThreeItemsText(mismatches),
+            u"names"_s, ProbeStatus::Warned, joinFirstThree(addressMismatchMessages),
             Text::tr("Correct the hosts table of the plan, or the hosts file of this computer"),
             facts);
     else
         run.report(u"names"_s, ProbeStatus::Passed,
                    Text::tr("The host names of the HBase servers resolve: %1")
-                       .arg(firstThreeItemsText(names)),
+                       .arg(joinFirstThree(hostNames)),
                    {}, facts);
     return true;
 }
@@ -150,7 +150,7 @@ QJsonObject masterReportDetails(const HBaseRegistry &registry)
 
 /// Checks that the active master responds. `plannedMaster` is host:port from the plan, and may be
 /// empty.
-void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
+void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
 {
     if (!registry.master)
         return run.report(u"master"_s, ProbeStatus::Failed, Text::tr("HBase has no active master"),
@@ -159,15 +159,15 @@ void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &pl
     const QString name = hostPort(master.host, master.port);
     // The master gets only half of the remaining time, so that the region servers can still be
     // tested.
-    ProbeRun masterRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeFault fault = pingHBaseServer(masterRun, master, kMasterPingMethod);
+    ProbeRun masterPingRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
+    if (const ProbeFault fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
                           masterReportDetails(registry));
-    const bool differsFromPlan =
+    const bool isUnplannedMaster =
         !plannedMaster.isEmpty() && !isPlannedMaster(run, plannedMaster, master);
     run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
-               differsFromPlan
+               isUnplannedMaster
                    ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
                               "this is only a difference in the documents")
                          .arg(plannedMaster)
@@ -188,41 +188,41 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
-    QList<ProbeFault> faults(servers.size());
-    std::atomic<bool> isTimeUp = false;
+    QList<ProbeFault> pingFaults(servers.size());
+    std::atomic<bool> ranOutOfTime = false;
     runInParallel(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
-            isTimeUp = true; // Other region servers have used up the time budget.
+            ranOutOfTime = true; // Other region servers have used up the time budget.
         else
-            faults[i] = pingHBaseServer(run, servers.at(i), kRegionServerPingMethod);
+            pingFaults[i] = pingHBaseServer(run, servers.at(i), kRegionServerPingMethod);
     });
-    QStringList problems;
+    QStringList failureSummaries;
     QString hint;
-    for (const ProbeFault &fault : std::as_const(faults)) {
+    for (const ProbeFault &fault : std::as_const(pingFaults)) {
         if (fault.summary.isEmpty())
             continue;
-        problems.append(fault.summary);
+        failureSummaries.append(fault.summary);
         hint = fault.hint;
     }
-    if (problems.isEmpty() && isTimeUp)
-        return run.skipRest(Text::tr("The time was up"));
-    run.report(u"region-servers"_s, problems.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-               !problems.isEmpty() ? firstThreeItemsText(problems)
-               : servers.size() == 1
-                   ? Text::tr("1 region server is running")
-                   : Text::tr("%1 region servers are running").arg(servers.size()),
-               hint, {{u"regionServers"_s, servers.size()}});
+    if (failureSummaries.isEmpty() && ranOutOfTime)
+        return run.skipRemainingChecks(Text::tr("The time was up"));
+    run.report(
+        u"region-servers"_s, failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+        !failureSummaries.isEmpty() ? joinFirstThree(failureSummaries)
+        : servers.size() == 1       ? Text::tr("1 region server is running")
+                                    : Text::tr("%1 region servers are running").arg(servers.size()),
+        hint, {{u"regionServers"_s, servers.size()}});
 }
 
 void testHBase(ProbeRun &run, const EventStorePlan &store)
 {
-    const auto registry = readHBaseRegistry(run, quorumOf(store), store.zookeeperPort);
+    const auto registry = readHBaseRegistry(run, zooKeeperQuorumHosts(store), store.zookeeperPort);
     if (!registry) {
         const CheckResult &failure = registry.error();
         run.report(u"znodes"_s, failure.status, failure.summary, failure.hint);
-        return run.skipRest(Text::tr("ZooKeeper does not know the HBase servers"));
+        return run.skipRemainingChecks(Text::tr("ZooKeeper does not know the HBase servers"));
     }
-    if (registry->master && registry->master->isLegacyFormat)
+    if (registry->master && registry->master->hasLegacyZnodeFormat)
         return run.failAndSkipRemaining(
             u"znodes"_s,
             {Text::tr("HBase is older than 0.96, which DAS does not support"),
@@ -234,29 +234,29 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
     checkHBaseVersion(run, *registry);
     if (!checkHBaseHostNames(run, *registry))
         return;
-    checkMaster(run, *registry, store.hbaseMaster.trimmed());
+    checkHBaseMaster(run, *registry, store.hbaseMaster.trimmed());
     checkRegionServers(run, *registry);
 }
 
 QList<ProbeTask> hbaseTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    const QStringList quorum = quorumOf(store);
+    const QStringList quorum = zooKeeperQuorumHosts(store);
     if (quorum.isEmpty())
         return {};
-    const bool hasMaster = !store.hbaseMaster.trimmed().isEmpty();
-    return {
-        {u"hbase"_s,
-         hasMaster ? store.hbaseMaster.trimmed() : hostPort(quorum.first(), store.zookeeperPort),
-         hasMaster ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
-         {{u"znodes"_s, Text::tr("Znodes")},
-          {u"version"_s, Text::tr("Version")},
-          {u"names"_s, Text::tr("Names")},
-          {u"master"_s, Text::tr("Master")},
-          {u"region-servers"_s, Text::tr("Region servers")}},
-         plannedHostAddresses(input.plan),
-         {},
-         [store](ProbeRun &run) { testHBase(run, store); }}};
+    const bool planNamesMaster = !store.hbaseMaster.trimmed().isEmpty();
+    return {{u"hbase"_s,
+             planNamesMaster ? store.hbaseMaster.trimmed()
+                             : hostPort(quorum.first(), store.zookeeperPort),
+             planNamesMaster ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
+             {{u"znodes"_s, Text::tr("Znodes")},
+              {u"version"_s, Text::tr("Version")},
+              {u"names"_s, Text::tr("Names")},
+              {u"master"_s, Text::tr("Master")},
+              {u"region-servers"_s, Text::tr("Region servers")}},
+             plannedHostAddresses(input.plan),
+             {},
+             [store](ProbeRun &run) { testHBase(run, store); }}};
 }
 
 } // namespace

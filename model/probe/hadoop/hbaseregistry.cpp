@@ -15,23 +15,24 @@ namespace das {
 namespace {
 
 /// The HBase version is read from at most this many region servers.
-constexpr qsizetype kMaxVersionLookups = 20;
+constexpr qsizetype kMaxServersAskedForVersion = 20;
 
 /// Contacts all ZooKeeper servers in parallel, and returns the address of the first one that opens
 /// a session. If none does, fails with the error of the first server in `quorum`.
 ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &quorum, int port)
 {
-    std::atomic<bool> isFound = false;
+    std::atomic<bool> hasRespondingServer = false;
     QMutex mutex;
     ProbeResult<QString> address;
     runInParallel(quorum.size(), [&](qsizetype i) {
-        ProbeRun memberRun(run.task(), run.budget(), {},
-                           [&] { return isFound || run.isCancelled(); });
-        const ProbeResult<QString> handshake = readZooKeeperGreeting(memberRun, quorum.at(i), port);
+        ProbeRun handshakeRun(run.task(), run.budget(), {},
+                              [&] { return hasRespondingServer || run.isCancelled(); });
+        const ProbeResult<QString> handshake =
+            readZooKeeperGreeting(handshakeRun, quorum.at(i), port);
         const QMutexLocker lock(&mutex);
-        if (!isFound && (handshake || i == 0)) {
+        if (!hasRespondingServer && (handshake || i == 0)) {
             address = handshake;
-            isFound = handshake.has_value();
+            hasRespondingServer = handshake.has_value();
         }
     });
     return address;
@@ -48,8 +49,8 @@ CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &ses
     return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
-/// Returns the check result for a missing /hbase znode, and names similar znodes that HBase may use
-/// instead.
+/// Returns the error that ZooKeeper has no /hbase znode. The message lists top-level znodes with
+/// "hbase" in their name, because HBase may be configured to use one of those.
 CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &run)
 {
     QStringList similarZnodes;
@@ -87,23 +88,23 @@ Result<QStringList> sortedChildNames(ZooKeeperSession &session, const QString &p
     const auto names = session.children(path);
     if (!names)
         return tl::unexpected(names.error());
-    QStringList sorted = names->value_or(QStringList());
-    sorted.sort();
-    return sorted;
+    QStringList sortedNames = names->value_or(QStringList());
+    sortedNames.sort();
+    return sortedNames;
 }
 
 Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
 {
-    const QString parentPath = kHBaseParentZnode + u"/rs"_s;
-    const Result<QStringList> names = sortedChildNames(session, parentPath);
+    const QString regionServersZnode = kHBaseParentZnode + u"/rs"_s;
+    const Result<QStringList> names = sortedChildNames(session, regionServersZnode);
     if (!names)
         return tl::unexpected(names.error());
     registry.regionServers = parseServerNames(*names);
-    for (const QString &name : names->first(std::min(names->size(), kMaxVersionLookups))) {
-        const auto data = session.data(parentPath + u'/' + name);
-        if (!data)
-            return tl::unexpected(data.error());
-        const QString version = parseHBaseVersion(data->value_or(QByteArray()));
+    for (const QString &name : names->first(std::min(names->size(), kMaxServersAskedForVersion))) {
+        const auto znodeData = session.data(regionServersZnode + u'/' + name);
+        if (!znodeData)
+            return tl::unexpected(znodeData.error());
+        const QString version = parseHBaseVersion(znodeData->value_or(QByteArray()));
         if (!version.isEmpty() && !registry.versions.contains(version))
             registry.versions.append(version);
     }
@@ -114,12 +115,12 @@ Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
 /// exist.
 Result<std::optional<HBaseServer>> readServerZnode(ZooKeeperSession &session, const QString &path)
 {
-    const auto data = session.data(path);
-    if (!data)
-        return tl::unexpected(data.error());
-    if (!*data)
+    const auto znodeData = session.data(path);
+    if (!znodeData)
+        return tl::unexpected(znodeData.error());
+    if (!*znodeData)
         return std::nullopt;
-    const Result<HBaseServer> server = parseHBaseMaster(**data);
+    const Result<HBaseServer> server = parseHBaseMaster(**znodeData);
     if (!server)
         return fail(
             Text::tr("%1 in ZooKeeper cannot be read: %2").arg(path, server.error().message));
@@ -167,21 +168,21 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const 
 {
     const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
     if (!address) {
-        const QString &reason = address.error().summary;
+        const QString &connectionFailure = address.error().summary;
         return tl::unexpected(CheckResult{
             ProbeStatus::Skipped,
-            quorum.size() > 1
-                ? Text::tr("No ZooKeeper server of the quorum opens a session: %1").arg(reason)
-                : reason,
+            quorum.size() > 1 ? Text::tr("No ZooKeeper server of the quorum opens a session: %1")
+                                    .arg(connectionFailure)
+                              : connectionFailure,
             address.error().hint});
     }
     ZooKeeperSession session(run);
     if (const Result<> openResult = session.open(*address, port); !openResult)
         return tl::unexpected(zooKeeperErrorResult(openResult.error(), session));
-    const auto parent = session.children(kHBaseParentZnode);
-    if (!parent)
-        return tl::unexpected(zooKeeperErrorResult(parent.error(), session));
-    if (!*parent)
+    const auto hbaseChildZnodes = session.children(kHBaseParentZnode);
+    if (!hbaseChildZnodes)
+        return tl::unexpected(zooKeeperErrorResult(hbaseChildZnodes.error(), session));
+    if (!*hbaseChildZnodes)
         return tl::unexpected(missingParentZnodeResult(session, run));
     HBaseRegistry registry;
     const Result<> readResult = readMasters(session, registry).and_then([&] {

@@ -27,12 +27,12 @@ bool isValidServerPort(qint64 port)
 }
 
 /// Returns the serialized protobuf message in a znode's data, or std::nullopt if there is none.
-std::optional<QByteArray> extractProtobuf(const QByteArray &data)
+std::optional<QByteArray> extractProtobuf(const QByteArray &znodeData)
 {
-    const QByteArray payload = hbasePayload(data);
-    if (data.size() > kMaxZnodeBytes || !payload.startsWith(kProtobufMagic))
+    const QByteArray dataWithoutHeader = stripZnodeHeader(znodeData);
+    if (znodeData.size() > kMaxZnodeBytes || !dataWithoutHeader.startsWith(kProtobufMagic))
         return std::nullopt;
-    return payload.mid(kProtobufMagic.size());
+    return dataWithoutHeader.mid(kProtobufMagic.size());
 }
 
 } // namespace
@@ -48,20 +48,20 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
     return server;
 }
 
-QByteArray hbasePayload(const QByteArray &data)
+QByteArray stripZnodeHeader(const QByteArray &znodeData)
 {
     constexpr qsizetype kMetadataHeaderSize = 5;
-    if (data.size() < kMetadataHeaderSize || data.front() != kMetadataMagicByte)
-        return data;
-    const auto size = qFromBigEndian<qint32>(data.constData() + 1);
-    if (size < 0 || size > data.size() - kMetadataHeaderSize)
+    if (znodeData.size() < kMetadataHeaderSize || znodeData.front() != kMetadataMagicByte)
+        return znodeData;
+    const auto size = qFromBigEndian<qint32>(znodeData.constData() + 1);
+    if (size < 0 || size > znodeData.size() - kMetadataHeaderSize)
         return {};
-    return data.mid(kMetadataHeaderSize + size);
+    return znodeData.mid(kMetadataHeaderSize + size);
 }
 
-Result<HBaseServer> parseHBaseMaster(const QByteArray &data)
+Result<HBaseServer> parseHBaseMaster(const QByteArray &znodeData)
 {
-    if (const std::optional<QByteArray> message = extractProtobuf(data)) {
+    if (const std::optional<QByteArray> message = extractProtobuf(znodeData)) {
         wire::HBaseServerNode node;
         if (node.ParseFromArray(message->constData(), int(message->size()))) {
             const HBaseServer server{QString::fromStdString(node.server().host_name()),
@@ -70,7 +70,7 @@ Result<HBaseServer> parseHBaseMaster(const QByteArray &data)
                 return server;
         }
     }
-    QByteArray text = hbasePayload(data);
+    QByteArray text = stripZnodeHeader(znodeData);
     // The old text format may start with a two-byte format version.
     if (text.startsWith(QByteArrayView("\0\0", 2)))
         text = text.mid(2);
@@ -80,9 +80,9 @@ Result<HBaseServer> parseHBaseMaster(const QByteArray &data)
     return fail(Text::tr("not the address of a server of HBase"));
 }
 
-QString parseHBaseVersion(const QByteArray &data)
+QString parseHBaseVersion(const QByteArray &znodeData)
 {
-    const std::optional<QByteArray> message = extractProtobuf(data);
+    const std::optional<QByteArray> message = extractProtobuf(znodeData);
     wire::HBaseRegionServerNode node;
     if (!message || !node.ParseFromArray(message->constData(), int(message->size())))
         return {};

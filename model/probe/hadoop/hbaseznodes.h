@@ -21,7 +21,7 @@ struct HBaseServer {
 
     /// True if the znode has the text format of HBase 0.94 and older, which later clients cannot
     /// read.
-    bool isLegacyFormat = false;
+    bool hasLegacyZnodeFormat = false;
 
     /// Compares host, port and start code, and ignores the format of the znode.
     bool operator==(const HBaseServer &other) const
@@ -36,13 +36,13 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name);
 
 /// Returns a znode's data without HBase's metadata header (0xff, a length and the writer's name).
 /// Returns an empty array if that header has an invalid length.
-QByteArray hbasePayload(const QByteArray &data);
+QByteArray stripZnodeHeader(const QByteArray &znodeData);
 
 /// Parses the data of /hbase/master or /hbase/meta-region-server. Fails if it contains no valid
 /// server address.
-Result<HBaseServer> parseHBaseMaster(const QByteArray &data);
+Result<HBaseServer> parseHBaseMaster(const QByteArray &znodeData);
 
 /// Returns the HBase version in the data of a region server's znode, or an empty string.
-QString parseHBaseVersion(const QByteArray &data);
+QString parseHBaseVersion(const QByteArray &znodeData);
 
 } // namespace das

@@ -17,15 +17,15 @@ namespace das {
 
 namespace {
 
-constexpr const char *kClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
-constexpr HadoopMethod kFsStatsMethod{kClientProtocol, "getFsStats"};
-constexpr HadoopMethod kServerDefaultsMethod{kClientProtocol, "getServerDefaults"};
-constexpr HadoopMethod kSafeModeMethod{kClientProtocol, "setSafeMode"};
-constexpr HadoopMethod kServiceStatusMethod{"org.apache.hadoop.ha.HAServiceProtocol",
-                                            "getServiceStatus"};
-constexpr HadoopMethod kVersionMethod{"org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol",
-                                      "versionRequest"};
-constexpr HadoopMethod kFileInfoMethod{kClientProtocol, "getFileInfo"};
+constexpr const char *kHdfsClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
+constexpr HadoopMethod kFsStatsRpcMethod{kHdfsClientProtocol, "getFsStats"};
+constexpr HadoopMethod kServerDefaultsRpcMethod{kHdfsClientProtocol, "getServerDefaults"};
+constexpr HadoopMethod kSafeModeRpcMethod{kHdfsClientProtocol, "setSafeMode"};
+constexpr HadoopMethod kHaStatusRpcMethod{"org.apache.hadoop.ha.HAServiceProtocol",
+                                          "getServiceStatus"};
+constexpr HadoopMethod kVersionRpcMethod{"org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol",
+                                         "versionRequest"};
+constexpr HadoopMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
 constexpr int kSafeModeQueryAction = 3;
 /// The NameNode port that is used if the hdfs:// URL has none.
 constexpr int kDefaultNameNodePort = 8020;
@@ -36,10 +36,11 @@ const QString kHdfsIndexFolder = u"/_data"_s;
 /// The test warns if less than this fraction of the HDFS capacity is free.
 constexpr double kMinFreeSpaceRatio = 0.05;
 
-struct HdfsTarget {
+struct NameNodeAddress {
     QString host;
     int port = 0;
-    /// False if the URL has no port. The host may then be an HA nameservice with several NameNodes.
+    /// False if the hdfs:// URL has no port, as in "hdfs://mycluster". Such a name may stand for a
+    /// high-availability group of NameNodes instead of a host.
     bool hasExplicitPort = true;
 };
 
@@ -53,14 +54,14 @@ std::optional<Message> parseReplyBody(const ProbeResult<HadoopReply> &reply)
     return message;
 }
 
-QString sizeText(quint64 bytes)
+QString formatByteSize(quint64 bytes)
 {
     return QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeIecFormat);
 }
 
-/// Returns whether the port belongs to a web server, by sending an HTTP request. This explains an
-/// unanswered RPC call: a web server keeps waiting for a complete request line.
-bool isWebServer(ProbeRun &run, const HdfsTarget &target)
+/// Sends an HTTP request and returns whether a web server responds. This detects a web port that
+/// was entered instead of the NameNode's RPC port.
+bool isWebServer(ProbeRun &run, const NameNodeAddress &target)
 {
     ProbeSocket socket(run, target.host, target.port);
     return socket.connectToHost() && socket.write("GET / HTTP/1.0\r\n\r\n") &&
@@ -73,17 +74,17 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
     return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Improves the message of a failed NameNode connection if the URL may name a high-availability
-/// nameservice instead of a host, or if the port belongs to a web server. Otherwise returns
-/// `fault`.
-ProbeFault refineConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
-                                 const HdfsTarget &target)
+/// Returns a more helpful error for two common mistakes: the URL names a high-availability
+/// nameservice instead of a host, or its port belongs to a web server. In all other cases, returns
+/// `fault` unchanged.
+ProbeFault explainConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
+                                  const NameNodeAddress &target)
 {
     if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
         return {fault.summary,
                 Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
                          "DAS does not follow a failover")};
-    if (nameNode.isSilent() && isWebServer(run, target))
+    if (nameNode.hasServerSentNothing() && isWebServer(run, target))
         return {Text::tr("%1 is not a NameNode, but a web server")
                     .arg(hostPort(target.host, target.port)),
                 Text::tr("Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port")};
@@ -92,7 +93,8 @@ ProbeFault refineConnectionFault(const ProbeFault &fault, ProbeRun &run, const N
 
 /// Returns the error if the NameNode's first reply shows that all further calls would fail.
 /// Otherwise returns a ProbeFault with an empty summary.
-ProbeFault findFatalReplyFault(const HadoopReply &reply, const ProbeRun &run, const QString &server)
+ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
+                                 const QString &server)
 {
     constexpr int kNoSuchProtocolError = 3;
     if (reply.failedWith("AccessControlException"_L1) &&
@@ -100,7 +102,7 @@ ProbeFault findFatalReplyFault(const HadoopReply &reply, const ProbeRun &run, co
         return {Text::tr("%1 requires Kerberos").arg(server),
                 Text::tr("DAS does not support it. Use a cluster whose "
                          "hadoop.security.authentication is simple")};
-    if (reply.errorDetail == kNoSuchProtocolError)
+    if (reply.rpcErrorCode == kNoSuchProtocolError)
         return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
                 Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
     if (reply.failedWith("RetriableException"_L1))
@@ -121,7 +123,7 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     QJsonObject facts;
     if (firstReply.serverVersion != 0)
         facts.insert(u"ipcVersion"_s, firstReply.serverVersion);
-    const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionMethod));
+    const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionRpcMethod));
     const QString versionText =
         version ? run.redacted(QString::fromStdString(version->info().software_version()))
                 : QString();
@@ -141,14 +143,15 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
 /// checks unless the NameNode is active.
 bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
 {
-    static const QStringList stateNames{u"initializing"_s, u"active"_s, u"standby"_s,
-                                        u"observer"_s};
-    const auto status = parseReplyBody<wire::ServiceStatus>(nameNode.call(kServiceStatusMethod));
+    static const QStringList haStateNames{u"initializing"_s, u"active"_s, u"standby"_s,
+                                          u"observer"_s};
+    const auto status = parseReplyBody<wire::ServiceStatus>(nameNode.call(kHaStatusRpcMethod));
     QString state = stats.failedWith("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // Only "standby" and "observer" override the assumed state, because a working NameNode without
-    // high availability reports "initializing" or rejects the call.
-    if (status && status->state() > 1 && status->state() < stateNames.size())
-        state = stateNames.at(status->state());
+    // The state that the NameNode reports is used only if it is "standby" or "observer". The state
+    // "initializing" is ignored, because a working NameNode without high availability reports it
+    // too.
+    if (status && status->state() > 1 && status->state() < haStateNames.size())
+        state = haStateNames.at(status->state());
     if (state == "active"_L1) {
         run.report(u"state"_s, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
                    {{u"state"_s, state}});
@@ -167,7 +170,7 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
     wire::SafeModeRequest request;
     request.set_action(kSafeModeQueryAction);
     const ProbeResult<HadoopReply> rpcReply =
-        nameNode.call(kSafeModeMethod, QByteArray::fromStdString(request.SerializeAsString()));
+        nameNode.call(kSafeModeRpcMethod, QByteArray::fromStdString(request.SerializeAsString()));
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
     if (!reply)
         return run.report(u"safe-mode"_s, ProbeStatus::Skipped,
@@ -195,12 +198,13 @@ CheckResult checkHdfsSpace(const wire::FsStats &stats)
                     .arg(stats.missing_blocks())
                     .arg(stats.corrupt_blocks()),
                 Text::tr("Start the missing DataNodes, then run hdfs fsck /")};
-    const QString freeText = sizeText(stats.remaining());
-    const QString capacityText = sizeText(stats.capacity());
+    const QString freeSpaceText = formatByteSize(stats.remaining());
+    const QString capacityText = formatByteSize(stats.capacity());
     if (double(stats.remaining()) < kMinFreeSpaceRatio * double(stats.capacity()))
-        return {ProbeStatus::Warned, Text::tr("Only %1 of %2 are free").arg(freeText, capacityText),
+        return {ProbeStatus::Warned,
+                Text::tr("Only %1 of %2 are free").arg(freeSpaceText, capacityText),
                 Text::tr("Add space to the DataNodes")};
-    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(freeText, capacityText)};
+    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(freeSpaceText, capacityText)};
 }
 
 void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
@@ -209,12 +213,13 @@ void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats
                       {u"used"_s, qint64(stats.used())},
                       {u"remaining"_s, qint64(stats.remaining())}};
     if (const auto reply =
-            parseReplyBody<wire::ServerDefaultsReply>(nameNode.call(kServerDefaultsMethod))) {
+            parseReplyBody<wire::ServerDefaultsReply>(nameNode.call(kServerDefaultsRpcMethod))) {
         facts.insert(u"replication"_s, qint64(reply->defaults().replication()));
         facts.insert(u"blockSize"_s, qint64(reply->defaults().block_size()));
     }
-    const CheckResult space = checkHdfsSpace(stats);
-    run.report(u"capacity"_s, space.status, space.summary, space.hint, facts);
+    const CheckResult freeSpaceResult = checkHdfsSpace(stats);
+    run.report(u"capacity"_s, freeSpaceResult.status, freeSpaceResult.summary, freeSpaceResult.hint,
+               facts);
 }
 
 /// Checks that the user may write to the HDFS index folder, or to the root folder if the index
@@ -229,8 +234,8 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
         wire::PathRequest request;
         request.set_path(folder.toStdString());
         path = folder;
-        reply = parseReplyBody<wire::FileStatusReply>(
-            nameNode.call(kFileInfoMethod, QByteArray::fromStdString(request.SerializeAsString())));
+        reply = parseReplyBody<wire::FileStatusReply>(nameNode.call(
+            kFileInfoRpcMethod, QByteArray::fromStdString(request.SerializeAsString())));
         if (reply && reply->has_file())
             break;
     }
@@ -238,10 +243,12 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
         return run.report(u"writing"_s, ProbeStatus::Skipped,
                           Text::tr("The NameNode does not show the permissions"));
     const QString owner = run.redacted(QString::fromStdString(reply->file().owner()));
-    const quint32 mode = reply->file().permission().mode();
-    const QJsonObject facts{{u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(mode)}};
+    const quint32 permissionBits = reply->file().permission().mode();
+    const QJsonObject facts{
+        {u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(permissionBits)}};
     const QString user = NameNode::user();
-    if ((mode & kOthersWriteBit) != 0 || (owner == user && (mode & kOwnerWriteBit) != 0))
+    if ((permissionBits & kOthersWriteBit) != 0 ||
+        (owner == user && (permissionBits & kOwnerWriteBit) != 0))
         return run.report(u"writing"_s, ProbeStatus::Passed,
                           Text::tr("%1 can write to %2").arg(user, path), {}, facts);
     run.report(u"writing"_s, ProbeStatus::Warned,
@@ -256,20 +263,20 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
 
 /// Returns the DataNodes (host:port) from the NameNode's web interface, which needs no privileges.
 /// Returns an empty list if the web interface does not list them.
-QStringList fetchDataNodes(ProbeRun &run, const HdfsTarget &target)
+QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
 {
-    constexpr qsizetype kMaxPageLength = qsizetype(4) * 1024 * 1024;
+    constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
     for (const int port : kNameNodeWebPorts) {
-        ProbeRun limitedRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
-        ProbeSocket socket(limitedRun, target.host, port);
+        ProbeRun timeLimitedRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
+        ProbeSocket socket(timeLimitedRun, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
                 "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0\r\n\r\n"))
             continue;
-        QByteArray page;
-        while (page.size() < kMaxPageLength && socket.failure() == SocketFailure::None)
-            page += socket.readSome(kMaxPageLength);
-        if (const QStringList dataNodes = parseLiveDataNodes(page); !dataNodes.isEmpty())
+        QByteArray jmxResponse;
+        while (jmxResponse.size() < kMaxJmxResponseBytes && socket.failure() == SocketFailure::None)
+            jmxResponse += socket.readSome(kMaxJmxResponseBytes);
+        if (const QStringList dataNodes = parseLiveDataNodes(jmxResponse); !dataNodes.isEmpty())
             return dataNodes;
     }
     return {};
@@ -277,39 +284,42 @@ QStringList fetchDataNodes(ProbeRun &run, const HdfsTarget &target)
 
 /// Checks that each DataNode accepts connections at its registered address, because the nodes
 /// exchange file data directly with the DataNodes.
-void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
+void checkDataNodes(ProbeRun &run, const NameNodeAddress &target)
 {
-    const QStringList nodes = fetchDataNodes(run, target);
-    if (nodes.isEmpty())
+    const QStringList dataNodeAddresses = fetchDataNodes(run, target);
+    if (dataNodeAddresses.isEmpty())
         return run.report(u"data-nodes"_s, ProbeStatus::Skipped,
                           Text::tr("Not tested: the NameNode's web pages do not list them"));
-    QStringList problems(nodes.size());
-    runInParallel(nodes.size(), [&](qsizetype i) {
-        const qsizetype colon = nodes.at(i).lastIndexOf(u':');
-        ProbeSocket socket(run, nodes.at(i).left(colon), nodes.at(i).sliced(colon + 1).toInt());
+    QStringList failureSummaries(dataNodeAddresses.size());
+    runInParallel(dataNodeAddresses.size(), [&](qsizetype i) {
+        const qsizetype colonIndex = dataNodeAddresses.at(i).lastIndexOf(u':');
+        ProbeSocket socket(run, dataNodeAddresses.at(i).left(colonIndex),
+                           dataNodeAddresses.at(i).sliced(colonIndex + 1).toInt());
         if (!socket.connectToHost())
-            problems[i] = socket.fault(u"HDFS"_s).summary;
+            failureSummaries[i] = socket.fault(u"HDFS"_s).summary;
     });
-    problems.removeAll(QString());
-    const QJsonObject facts{{u"dataNodes"_s, nodes.join(", "_L1)}};
-    if (problems.isEmpty())
+    failureSummaries.removeAll(QString());
+    const QJsonObject facts{{u"dataNodes"_s, dataNodeAddresses.join(", "_L1)}};
+    if (failureSummaries.isEmpty())
         return run.report(u"data-nodes"_s, ProbeStatus::Passed,
-                          Text::tr("Accept connections: %1").arg(nodes.join(", "_L1)), {}, facts);
-    run.report(u"data-nodes"_s, ProbeStatus::Failed, problems.join(", "_L1),
+                          Text::tr("Accept connections: %1").arg(dataNodeAddresses.join(", "_L1)),
+                          {}, facts);
+    run.report(u"data-nodes"_s, ProbeStatus::Failed, failureSummaries.join(", "_L1),
                Text::tr("Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts "
                         "file and restart it"),
                facts);
 }
 
-void testNameNode(ProbeRun &run, const HdfsTarget &target)
+void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
-    // A fifth of the time budget is reserved for testing whether a silent port is a web server.
-    ProbeRun limitedRun = run.subRun(run.budget() * 4 / 5);
-    NameNode nameNode(limitedRun, target.host, target.port);
-    const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsMethod);
+    // The RPC calls get only four fifths of the time limit. If the server does not respond, the
+    // rest is used to test whether the port belongs to a web server.
+    ProbeRun timeLimitedRun = run.subRun(run.budget() * 4 / 5);
+    NameNode nameNode(timeLimitedRun, target.host, target.port);
+    const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsRpcMethod);
     const ProbeFault fault =
-        stats ? findFatalReplyFault(*stats, run, hostPort(target.host, target.port))
-              : refineConnectionFault(stats.error(), run, nameNode, target);
+        stats ? findFatalErrorInReply(*stats, run, hostPort(target.host, target.port))
+              : explainConnectionFault(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
         return run.failAndSkipRemaining(u"server"_s, fault,
                                         Text::tr("The NameNode does not respond"));
@@ -330,10 +340,10 @@ QList<ProbeTask> hdfsTasks(const ProbeInput &input)
     if (store.kind != EventStoreKind::HBase || input.profile == nullptr ||
         !input.profile->traits.hasAnalyticsFileSystem || !match.hasMatch())
         return {};
-    const HdfsTarget target{match.captured(1),
-                            match.captured(2).isEmpty() ? kDefaultNameNodePort
-                                                        : match.captured(2).toInt(),
-                            !match.captured(2).isEmpty()};
+    const NameNodeAddress target{match.captured(1),
+                                 match.captured(2).isEmpty() ? kDefaultNameNodePort
+                                                             : match.captured(2).toInt(),
+                                 !match.captured(2).isEmpty()};
     return {{u"hdfs"_s,
              hostPort(target.host, target.port),
              u"eventStore/hdfs"_s,

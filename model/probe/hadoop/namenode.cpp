@@ -15,21 +15,21 @@ namespace {
 
 /// The number of frames that are read while waiting for one reply. The limit stops a server that
 /// keeps sending frames for other calls.
-constexpr int kMaxFrames = 4;
+constexpr int kMaxFramesPerReply = 4;
 
 } // namespace
 
-QStringList parseLiveDataNodes(const QByteArray &page)
+QStringList parseLiveDataNodes(const QByteArray &jmxResponse)
 {
-    const qsizetype body = page.indexOf("\r\n\r\n");
-    const QJsonValue jmxBean =
-        QJsonDocument::fromJson(page.sliced(std::max<qsizetype>(0, body)))[u"beans"_s][0];
+    const qsizetype bodyOffset = jmxResponse.indexOf("\r\n\r\n");
+    const QJsonValue jmxBean = QJsonDocument::fromJson(
+        jmxResponse.sliced(std::max<qsizetype>(0, bodyOffset)))[u"beans"_s][0];
     // LiveNodes is parsed separately, because its value is a string that contains another JSON
     // document.
-    const QJsonObject nodes =
+    const QJsonObject liveDataNodes =
         QJsonDocument::fromJson(jmxBean[u"LiveNodes"_s].toString().toUtf8()).object();
     QStringList addresses;
-    for (const QJsonValue node : nodes)
+    for (const QJsonValue node : liveDataNodes)
         addresses.append(node[u"xferaddr"_s].toString());
     addresses.removeAll(QString());
     return addresses;
@@ -47,14 +47,14 @@ QString NameNode::user()
 NameNode::NameNode(ProbeRun &run, const QString &host, int port)
     : m_run(run),
       m_socket(run, host, port),
-      m_target(hostPort(host, port))
+      m_hostAndPort(hostPort(host, port))
 {
 }
 
 ProbeResult<HadoopReply> NameNode::call(const HadoopMethod &method, const QByteArray &request)
 {
     const int callId = m_nextCallId++;
-    QByteArray bytes = hadoopCall(callId, method, request);
+    QByteArray bytes = encodeHadoopCall(callId, method, request);
     if (callId == 0) {
         if (!m_socket.connectToHost())
             return socketError();
@@ -67,7 +67,7 @@ ProbeResult<HadoopReply> NameNode::call(const HadoopMethod &method, const QByteA
 
 ProbeResult<HadoopReply> NameNode::readReply(int callId)
 {
-    for (int i = 0; i < kMaxFrames; ++i) {
+    for (int i = 0; i < kMaxFramesPerReply; ++i) {
         const QByteArray lengthPrefix = m_socket.read(4);
         if (m_socket.failure() != SocketFailure::None)
             return socketError();
@@ -85,7 +85,7 @@ ProbeResult<HadoopReply> NameNode::readReply(int callId)
         const Result<HadoopReply> reply = parseHadoopReply(frame);
         if (!reply)
             return notNameNodeError(frame);
-        if (reply->errorDetail != 0 || reply->callId == callId)
+        if (reply->rpcErrorCode != 0 || reply->callId == callId)
             return *reply;
     }
     return notNameNodeError({});
@@ -96,20 +96,20 @@ ProbeResult<HadoopReply> NameNode::notNameNodeError(const QByteArray &response)
     const bool isHBase = response.contains("HEADER=HBas");
     return tl::unexpected(ProbeFault{
         Text::tr("%1 is not a NameNode: %2")
-            .arg(m_target, isHBase ? Text::tr("it is an HBase server")
-                                   : describeUnexpectedResponse(response, m_run)),
+            .arg(m_hostAndPort, isHBase ? Text::tr("it is an HBase server")
+                                        : describeUnexpectedResponse(response, m_run)),
         Text::tr("Check the port. It is in fs.defaultFS of the NameNode's core-site.xml, "
                  "usually 8020 or 9000, not the web port")});
 }
 
 ProbeResult<HadoopReply> NameNode::oldVersionError(const QByteArray &response)
 {
-    const int version = oldHadoopVersion(response);
+    const int version = parseOldHadoopIpcVersion(response);
     if (version == 0)
         return notNameNodeError(kOldHadoopErrorPrefix.toByteArray() + response);
     return tl::unexpected(
         ProbeFault{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
-                       .arg(m_target)
+                       .arg(m_hostAndPort)
                        .arg(version),
                    Text::tr("DAS needs Hadoop 2.6.0 or later")});
 }

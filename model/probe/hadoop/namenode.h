@@ -5,9 +5,9 @@
 
 namespace das {
 
-/// Returns the addresses ("host:port") of the live DataNodes in `page`, the HTTP response for /jmx
-/// from a NameNode's web server. Returns an empty list if the page does not list them.
-QStringList parseLiveDataNodes(const QByteArray &page);
+/// Returns the addresses ("host:port") of the live DataNodes in `jmxResponse`, the HTTP response
+/// for /jmx from a NameNode's web server. Returns an empty list if the page does not list them.
+QStringList parseLiveDataNodes(const QByteArray &jmxResponse);
 
 /// A client for the RPC port of an HDFS NameNode. It connects on the first call.
 class NameNode {
@@ -23,7 +23,7 @@ public:
     /// Returns whether the host name could not be resolved.
     bool isHostUnresolved() const { return m_socket.failure() == SocketFailure::NoAddress; }
     /// Returns whether the server accepted the connection but sent nothing.
-    bool isSilent() const { return m_socket.failure() == SocketFailure::Silent; }
+    bool hasServerSentNothing() const { return m_socket.failure() == SocketFailure::Silent; }
 
 private:
     ProbeResult<HadoopReply> readReply(int callId);
@@ -36,7 +36,7 @@ private:
 
     ProbeRun &m_run;
     ProbeSocket m_socket;
-    QString m_target;
+    QString m_hostAndPort;
     int m_nextCallId = 0;
 };
 

@@ -11,21 +11,21 @@ namespace das {
 
 namespace {
 
-constexpr int kGreetingTimeoutMs = 4000;
+constexpr int kRequestedSessionTimeoutMs = 4000;
 constexpr qsizetype kSessionPasswordSize = 16;
 /// A connect response contains the protocol version, the timeout, the session ID and the password
 /// with its length. Since ZooKeeper 3.4 it has one more byte.
-constexpr qsizetype kShortResponseSize = 4 + 4 + 8 + 4 + kSessionPasswordSize;
-constexpr qsizetype kLongResponseSize = kShortResponseSize + 1;
+constexpr qsizetype kPre34ConnectResponseSize = 4 + 4 + 8 + 4 + kSessionPasswordSize;
+constexpr qsizetype kConnectResponseSize = kPre34ConnectResponseSize + 1;
 /// The size limit for the output of the command "srvr", which normally has a few hundred bytes.
-constexpr qsizetype kMaxStatusLength = 4096;
+constexpr qsizetype kMaxStatusResponseBytes = 4096;
 
 template <typename Number>
 void appendBigEndian(QByteArray &bytes, Number number)
 {
-    char encoded[sizeof(Number)];
-    qToBigEndian(number, encoded);
-    bytes.append(encoded, sizeof encoded);
+    char bigEndianBytes[sizeof(Number)];
+    qToBigEndian(number, bigEndianBytes);
+    bytes.append(bigEndianBytes, sizeof bigEndianBytes);
 }
 
 /// Returns ZooKeeper's closeSession request, including the length prefix.
@@ -49,7 +49,7 @@ bool lacksQuorum(ProbeRun &run, const QString &host, int port)
 
 } // namespace
 
-QStringList quorumOf(const EventStorePlan &store)
+QStringList zooKeeperQuorumHosts(const EventStorePlan &store)
 {
     QStringList quorum;
     for (const QString &member : store.zookeeperQuorum) {
@@ -75,11 +75,11 @@ QByteArray zooKeeperConnectRequest(int timeoutMs)
     return frame + request;
 }
 
-Result<qsizetype> zooKeeperResponseSize(const QByteArray &fourBytes)
+Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix)
 {
-    if (fourBytes.size() == 4) {
-        const auto size = qFromBigEndian<qint32>(fourBytes.constData());
-        if (size == kShortResponseSize || size == kLongResponseSize)
+    if (lengthPrefix.size() == 4) {
+        const auto size = qFromBigEndian<qint32>(lengthPrefix.constData());
+        if (size == kPre34ConnectResponseSize || size == kConnectResponseSize)
             return size;
     }
     return fail(Text::tr("not a response of ZooKeeper"));
@@ -88,7 +88,7 @@ Result<qsizetype> zooKeeperResponseSize(const QByteArray &fourBytes)
 qint64 zooKeeperSessionId(const QByteArray &response)
 {
     const char *bytes = response.constData();
-    if ((response.size() != kShortResponseSize && response.size() != kLongResponseSize) ||
+    if ((response.size() != kPre34ConnectResponseSize && response.size() != kConnectResponseSize) ||
         qFromBigEndian<qint32>(bytes) != 0 ||
         qFromBigEndian<qint32>(bytes + 16) != qint32(kSessionPasswordSize))
         return 0;
@@ -98,7 +98,7 @@ qint64 zooKeeperSessionId(const QByteArray &response)
 Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response)
 {
     const QString text =
-        QString::fromUtf8(response.first(std::min(response.size(), kMaxStatusLength)));
+        QString::fromUtf8(response.first(std::min(response.size(), kMaxStatusResponseBytes)));
     if (text.contains(u"not currently serving requests"_s))
         return ZooKeeperStatus{};
     static const QRegularExpression versionPattern(
@@ -114,28 +114,28 @@ Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response)
 ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port)
 {
     ProbeSocket socket(run, host, port);
-    QByteArray firstBytes;
-    if (socket.connectToHost() && socket.write(zooKeeperConnectRequest(kGreetingTimeoutMs)))
-        firstBytes = socket.read(4);
+    QByteArray responseStart;
+    if (socket.connectToHost() && socket.write(zooKeeperConnectRequest(kRequestedSessionTimeoutMs)))
+        responseStart = socket.read(4);
     if (socket.failure() == SocketFailure::None) {
-        if (const Result<qsizetype> size = zooKeeperResponseSize(firstBytes)) {
+        if (const Result<qsizetype> size = zooKeeperResponseSize(responseStart)) {
             if (zooKeeperSessionId(socket.read(*size)) != 0) {
                 socket.write(closeSessionRequest());
                 return socket.address();
             }
         } else {
-            firstBytes += socket.readUntil("\n", 60);
+            responseStart += socket.readUntil("\n", 60);
         }
     }
-    const bool isOtherProtocol =
-        !firstBytes.isEmpty() &&
+    const bool isNotZooKeeperProtocol =
+        !responseStart.isEmpty() &&
         (socket.failure() == SocketFailure::None ||
-         (socket.failure() == SocketFailure::Closed && firstBytes.size() > 4));
+         (socket.failure() == SocketFailure::Closed && responseStart.size() > 4));
     const QString target = hostPort(host, port);
-    if (isOtherProtocol)
+    if (isNotZooKeeperProtocol)
         return tl::unexpected(
             ProbeFault{Text::tr("%1 is not a ZooKeeper server: %2")
-                           .arg(target, describeUnexpectedResponse(firstBytes, run)),
+                           .arg(target, describeUnexpectedResponse(responseStart, run)),
                        Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
         return tl::unexpected(ProbeFault{
@@ -151,7 +151,7 @@ Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host,
         return fail(socket.fault(u"ZooKeeper"_s).summary);
     // This read returns the whole status text, because the server closes the connection after
     // sending it.
-    return parseZooKeeperStatus(socket.read(kMaxStatusLength));
+    return parseZooKeeperStatus(socket.read(kMaxStatusResponseBytes));
 }
 
 } // namespace das

@@ -25,13 +25,13 @@ struct ZooKeeperStatus {
 
 /// Returns the distinct hosts of the ZooKeeper quorum. The list is empty unless the event store is
 /// HBase.
-QStringList quorumOf(const EventStorePlan &store);
+QStringList zooKeeperQuorumHosts(const EventStorePlan &store);
 
 /// Returns a ZooKeeper connect request for a new session, including the length prefix.
 QByteArray zooKeeperConnectRequest(int timeoutMs);
 /// Returns the size in bytes from the length prefix of a connect response. Fails if no ZooKeeper
 /// connect response has that size.
-Result<qsizetype> zooKeeperResponseSize(const QByteArray &fourBytes);
+Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix);
 /// Returns the session ID in a connect response without its length prefix. Returns 0 if the
 /// response is invalid or contains no session.
 qint64 zooKeeperSessionId(const QByteArray &response);

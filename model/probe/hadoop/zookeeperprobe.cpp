@@ -28,12 +28,12 @@ QString quorumRequirementText(const QuorumMember &member)
         .arg(member.quorumSize);
 }
 
-bool checkSession(ProbeRun &run, const QuorumMember &member, const QString &address)
+bool checkZooKeeperSession(ProbeRun &run, const QuorumMember &member, const QString &address)
 {
     ZooKeeperSession session(run);
-    const Result<> opened = session.open(address, member.port);
+    const Result<> openResult = session.open(address, member.port);
     const Result<std::optional<QStringList>> rootChildren =
-        opened ? session.children(u"/"_s) : tl::unexpected(opened.error());
+        openResult ? session.children(u"/"_s) : tl::unexpected(openResult.error());
     if (!rootChildren) {
         run.failAndSkipRemaining(
             u"session"_s, {rootChildren.error().message, Text::tr("Check the log of that server")},
@@ -46,7 +46,7 @@ bool checkSession(ProbeRun &run, const QuorumMember &member, const QString &addr
     return true;
 }
 
-void checkRole(ProbeRun &run, const QuorumMember &member)
+void checkQuorumRole(ProbeRun &run, const QuorumMember &member)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
     if (!status || !status->isServing)
@@ -76,25 +76,26 @@ void testQuorumMember(ProbeRun &run, const QuorumMember &member)
     }
     run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
                {{u"address"_s, *address}});
-    if (checkSession(run, member, *address))
-        checkRole(run, member);
+    if (checkZooKeeperSession(run, member, *address))
+        checkQuorumRole(run, member);
 }
 
 /// Counts the servers of the quorum. Names that the plan maps to the same address count once.
-qsizetype memberCount(const QStringList &quorum, const QMap<QString, QString> &hosts)
+qsizetype countDistinctServers(const QStringList &quorum,
+                               const QMap<QString, QString> &addressByHostName)
 {
     QSet<QString> addresses;
     for (const QString &host : quorum)
-        addresses.insert(hosts.value(host, host));
+        addresses.insert(addressByHostName.value(host, host));
     return addresses.size();
 }
 
 QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    const QStringList quorum = quorumOf(store);
-    const QMap<QString, QString> hosts = plannedHostAddresses(input.plan);
-    const qsizetype quorumSize = memberCount(quorum, hosts);
+    const QStringList quorum = zooKeeperQuorumHosts(store);
+    const QMap<QString, QString> addressByHostName = plannedHostAddresses(input.plan);
+    const qsizetype quorumSize = countDistinctServers(quorum, addressByHostName);
     QList<ProbeTask> tasks;
     for (const QString &host : quorum) {
         const QuorumMember member{host, store.zookeeperPort, quorumSize};
@@ -104,7 +105,7 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
                       {{u"server"_s, Text::tr("Server")},
                        {u"session"_s, Text::tr("Session")},
                        {u"role"_s, Text::tr("Role")}},
-                      hosts,
+                      addressByHostName,
                       {},
                       [member](ProbeRun &run) { testQuorumMember(run, member); }});
     }

@@ -33,11 +33,11 @@ void fulfillAnswerPromise(const void *context, const ZooKeeperAnswer &answer)
     promise->set_value(answer);
 }
 
-void onDataReceived(int code, const char *value, int size, const Stat *, const void *context)
+void onDataReceived(int code, const char *znodeData, int size, const Stat *, const void *context)
 {
     const bool hasData = code == ZOK && size > 0;
-    fulfillAnswerPromise(context,
-                         {.code = code, .data = hasData ? QByteArray(value, size) : QByteArray()});
+    fulfillAnswerPromise(
+        context, {.code = code, .data = hasData ? QByteArray(znodeData, size) : QByteArray()});
 }
 
 void onChildrenReceived(int code, const String_vector *names, const void *context)
@@ -48,10 +48,10 @@ void onChildrenReceived(int code, const String_vector *names, const void *contex
     fulfillAnswerPromise(context, {.code = code, .children = children});
 }
 
-void onSessionStateChanged(zhandle_t *, int type, int state, const char *, void *connected)
+void onSessionStateChanged(zhandle_t *, int type, int state, const char *, void *connectedSemaphore)
 {
     if (type == ZOO_SESSION_EVENT && state == ZOO_CONNECTED_STATE)
-        static_cast<QSemaphore *>(connected)->release();
+        static_cast<QSemaphore *>(connectedSemaphore)->release();
 }
 
 /// A log callback that discards libzookeeper's messages. Errors are detected by return codes
@@ -82,8 +82,8 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
                         nullptr, m_connectedSemaphore.get(), 0, discardLogMessage);
     if (m_handle == nullptr)
         return fail(Text::tr("%1 is not a valid ZooKeeper address").arg(server));
-    m_isServerUnresponsive =
-        !m_run.waitUntil([this](int ms) { return m_connectedSemaphore->tryAcquire(1, ms); });
+    m_isServerUnresponsive = !m_run.waitUntil(
+        [this](int timeoutMs) { return m_connectedSemaphore->tryAcquire(1, timeoutMs); });
     if (m_isServerUnresponsive)
         return fail(Text::tr("%1 does not open a session within %2")
                         .arg(server, secondsText(m_run.budget())));
@@ -98,8 +98,9 @@ ZooKeeperSession::awaitResponse(const QString &path,
     auto future = promise->get_future();
     if (const int sendError = sendRequest(promise); sendError != ZOK)
         fulfillAnswerPromise(promise, {.code = sendError});
-    if (!m_run.waitUntil([&future](int ms) {
-            return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
+    if (!m_run.waitUntil([&future](int timeoutMs) {
+            return future.wait_for(std::chrono::milliseconds(timeoutMs)) ==
+                   std::future_status::ready;
         })) {
         m_isServerUnresponsive = true;
         return fail(Text::tr("ZooKeeper did not respond for %1 within %2")

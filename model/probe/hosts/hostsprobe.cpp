@@ -35,7 +35,7 @@ struct PlannedHostName {
 };
 
 /// The result of looking up a host name with this computer's resolver.
-struct ResolvedName {
+struct HostLookupResult {
     /// The IPv4 addresses of the name. Empty if the name does not resolve.
     QStringList addresses;
     /// The reason why the name does not resolve.
@@ -43,7 +43,7 @@ struct ResolvedName {
     /// False if the name server did not respond in time.
     bool hasResolverResponded = true;
     /// The reverse DNS name of the first address. Empty if there is none.
-    QString reverseName;
+    QString reverseDnsName;
 };
 
 bool isLoopback(const QString &address)
@@ -52,38 +52,41 @@ bool isLoopback(const QString &address)
 }
 
 /// Returns whether the name resolves, and only to loopback addresses.
-bool isLoopbackOnly(const ResolvedName &resolved)
+bool isLoopbackOnly(const HostLookupResult &lookupResult)
 {
-    return !resolved.addresses.isEmpty() && std::ranges::all_of(resolved.addresses, isLoopback);
+    return !lookupResult.addresses.isEmpty() &&
+           std::ranges::all_of(lookupResult.addresses, isLoopback);
 }
 
-bool resolvesToPlannedAddress(const PlannedHostName &name, const ResolvedName &resolved)
+bool resolvesToPlannedAddress(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
-    return std::ranges::any_of(resolved.addresses, [&name](const QString &address) {
+    return std::ranges::any_of(lookupResult.addresses, [&name](const QString &address) {
         return QHostAddress(address) == QHostAddress(name.plannedAddress);
     });
 }
 
 /// Returns whether the name resolves to a loopback address although the plan assigns another
 /// address. checkLoopback() reports this case.
-bool isLoopbackDespitePlannedAddress(const PlannedHostName &name, const ResolvedName &resolved)
+bool isLoopbackDespitePlannedAddress(const PlannedHostName &name,
+                                     const HostLookupResult &lookupResult)
 {
     return !name.plannedAddress.isEmpty() && !isLoopback(name.plannedAddress) &&
-           isLoopbackOnly(resolved);
+           isLoopbackOnly(lookupResult);
 }
 
-CheckResult unresolvedNameResult(const PlannedHostName &name, const ResolvedName &resolved)
+CheckResult unresolvedNameResult(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
     const QString summary =
-        resolved.hasResolverResponded
-            ? resolved.errorText
+        lookupResult.hasResolverResponded
+            ? lookupResult.errorText
             : Text::tr("The name server does not respond for %1").arg(name.name);
     if (!name.plannedAddress.isEmpty())
         return {ProbeStatus::Warned, summary,
                 Text::tr("Each node gets the line “%1 %2” in its hosts file")
                     .arg(name.plannedAddress, name.name)};
-    // The name belongs to an external service, such as a database server. This is only a warning,
-    // because the connection test of that service already reports the error.
+    // A name without a planned IP address usually belongs to an external service, such as a
+    // database server. The failed lookup is only a warning here, because the connection test of
+    // that service reports it as an error.
     return {ProbeStatus::Warned, summary,
             Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
 }
@@ -93,111 +96,114 @@ QList<PlannedHostName> plannedHostNames(const ClusterPlan &plan)
 {
     const QMap<QString, QString> plannedAddresses = plannedHostAddresses(plan);
     QList<PlannedHostName> names;
-    QStringList seenNames;
-    const auto addName = [&](const QString &text, const QString &settingKey) {
+    QStringList seenHostNames;
+    const auto addHostName = [&](const QString &text, const QString &settingKey) {
         const QString name = text.trimmed();
-        if (name.isEmpty() || !QHostAddress(name).isNull() || seenNames.contains(name.toLower()))
+        if (name.isEmpty() || !QHostAddress(name).isNull() ||
+            seenHostNames.contains(name.toLower()))
             return;
-        seenNames.append(name.toLower());
+        seenHostNames.append(name.toLower());
         names.append({name, settingKey, plannedAddresses.value(name)});
     };
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const QString key = u"nodes/%1/"_s.arg(i);
-        addName(plan.nodes[i].hostName, key + u"hostName"_s);
-        addName(plan.nodes[i].managementHostName, key + u"managementHostName"_s);
+        addHostName(plan.nodes[i].hostName, key + u"hostName"_s);
+        addHostName(plan.nodes[i].managementHostName, key + u"managementHostName"_s);
     }
     for (qsizetype i = 0; i < plan.hosts.size(); ++i)
-        addName(plan.hosts[i].name, u"hosts/%1/name"_s.arg(i));
-    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : expandedPlan.connections) {
+        addHostName(plan.hosts[i].name, u"hosts/%1/name"_s.arg(i));
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
-            addName(host.name, connectionKey(connection, "host"_L1));
+            addHostName(host.name, connectionKey(connection, "host"_L1));
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
-        addName(plan.eventStore.hbaseMaster.section(u':', 0, 0), u"eventStore/hbaseMaster"_s);
+        addHostName(plan.eventStore.hbaseMaster.section(u':', 0, 0), u"eventStore/hbaseMaster"_s);
         for (const QString &member : plan.eventStore.zookeeperQuorum)
-            addName(member.section(u':', 0, 0), u"eventStore/zookeeperQuorum"_s);
-        addName(QUrl(plan.eventStore.hdfs).host(), u"eventStore/hdfs"_s);
+            addHostName(member.section(u':', 0, 0), u"eventStore/zookeeperQuorum"_s);
+        addHostName(QUrl(plan.eventStore.hdfs).host(), u"eventStore/hdfs"_s);
     }
     if (plan.deploymentSync.kind == SyncKind::Svn)
-        addName(QUrl(plan.deploymentSync.url.trimmed()).host(), u"deploymentSync/url"_s);
+        addHostName(QUrl(plan.deploymentSync.url.trimmed()).host(), u"deploymentSync/url"_s);
     return names;
 }
 
 /// Checks that the name resolves, and that it resolves to its planned address if it has one.
-CheckResult checkForwardLookup(const PlannedHostName &name, const ResolvedName &resolved)
+CheckResult checkForwardLookup(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
-    if (resolved.addresses.isEmpty())
-        return unresolvedNameResult(name, resolved);
-    const QString addressList = resolved.addresses.join(", "_L1);
-    if (isLoopbackDespitePlannedAddress(name, resolved))
+    if (lookupResult.addresses.isEmpty())
+        return unresolvedNameResult(name, lookupResult);
+    const QString joinedAddresses = lookupResult.addresses.join(", "_L1);
+    if (isLoopbackDespitePlannedAddress(name, lookupResult))
         return {ProbeStatus::Skipped, Text::tr("It is this computer itself")};
-    if (!name.plannedAddress.isEmpty() && !resolvesToPlannedAddress(name, resolved))
+    if (!name.plannedAddress.isEmpty() && !resolvesToPlannedAddress(name, lookupResult))
         return {ProbeStatus::Failed,
                 Text::tr("%1 is %2 in the plan, but resolves to %3 on this computer")
-                    .arg(name.name, name.plannedAddress, addressList),
+                    .arg(name.name, name.plannedAddress, joinedAddresses),
                 Text::tr("Correct the plan, or the hosts file or name server of this computer")};
-    return {ProbeStatus::Passed, Text::tr("%1 resolves to %2").arg(name.name, addressList)};
+    return {ProbeStatus::Passed, Text::tr("%1 resolves to %2").arg(name.name, joinedAddresses)};
 }
 
 /// Checks that the reverse DNS entry of the name's first address matches the name.
-CheckResult checkReverseLookup(const PlannedHostName &name, const ResolvedName &resolved)
+CheckResult checkReverseLookup(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
-    if (resolved.addresses.isEmpty())
+    if (lookupResult.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
-    const QString address = resolved.addresses.first();
+    const QString address = lookupResult.addresses.first();
     const QString shortName = name.name.section(u'.', 0, 0);
-    if (resolved.reverseName.isEmpty())
+    if (lookupResult.reverseDnsName.isEmpty())
         return {ProbeStatus::Warned, Text::tr("%1 has no reverse DNS entry").arg(address),
                 Text::tr("HBase and HDFS need it. Add it to the name server, or add the line “%1 "
                          "%2” to the hosts file of each host")
                     .arg(address, name.name)};
-    if (resolved.reverseName.compare(name.name, Qt::CaseInsensitive) != 0 &&
-        resolved.reverseName.section(u'.', 0, 0).compare(shortName, Qt::CaseInsensitive) != 0)
+    if (lookupResult.reverseDnsName.compare(name.name, Qt::CaseInsensitive) != 0 &&
+        lookupResult.reverseDnsName.section(u'.', 0, 0).compare(shortName, Qt::CaseInsensitive) !=
+            0)
         return {
             ProbeStatus::Warned,
             Text::tr("The reverse DNS entry of %1 is %2, not %3")
-                .arg(address, resolved.reverseName, name.name),
+                .arg(address, lookupResult.reverseDnsName, name.name),
             Text::tr(
                 "Put the name from the plan first in the hosts file, or in the reverse DNS entry")};
-    return {ProbeStatus::Passed,
-            Text::tr("The reverse DNS entry of %1 is %2").arg(address, resolved.reverseName)};
+    return {
+        ProbeStatus::Passed,
+        Text::tr("The reverse DNS entry of %1 is %2").arg(address, lookupResult.reverseDnsName)};
 }
 
 /// Checks that the host name does not resolve to a loopback address. Debian's default line
 /// "127.0.1.1 NAME" in /etc/hosts is a common cause.
-CheckResult checkLoopback(const PlannedHostName &name, const ResolvedName &resolved)
+CheckResult checkLoopback(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
     if (!name.plannedAddress.isEmpty() && isLoopback(name.plannedAddress))
         return {ProbeStatus::Warned,
                 Text::tr("In the plan, %1 has the loopback address %2")
                     .arg(name.name, name.plannedAddress),
                 Text::tr("This is correct only if everything runs on one host")};
-    if (resolved.addresses.isEmpty())
+    if (lookupResult.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
-    if (isLoopbackDespitePlannedAddress(name, resolved))
+    if (isLoopbackDespitePlannedAddress(name, lookupResult))
         return {
             ProbeStatus::Failed,
             Text::tr(
                 "%1 resolves to the loopback address %2 on this computer, but is %3 in the plan")
-                .arg(name.name, resolved.addresses.join(", "_L1), name.plannedAddress),
+                .arg(name.name, lookupResult.addresses.join(", "_L1), name.plannedAddress),
             Text::tr("Replace the line of %1 in /etc/hosts with “%2 %1”. Otherwise other hosts "
                      "cannot reach its server")
                 .arg(name.name, name.plannedAddress)};
-    if (isLoopbackOnly(resolved))
+    if (isLoopbackOnly(lookupResult))
         return {ProbeStatus::Warned,
                 Text::tr("%1 resolves to the loopback address %2")
-                    .arg(name.name, resolved.addresses.join(", "_L1)),
+                    .arg(name.name, lookupResult.addresses.join(", "_L1)),
                 Text::tr("On each node, this is the node itself. Use a name or address that the "
                          "others can reach")};
     return {ProbeStatus::Passed, Text::tr("It is not a loopback address")};
 }
 
-const QString kHostsProbe = u"hosts"_s;
-const QString kForwardLookupCheck = u"forward"_s;
-const QString kReverseLookupCheck = u"reverse"_s;
-const QString kLoopbackCheck = u"loopback"_s;
-const QString kPortsCheck = u"ports"_s;
+const QString kHostsProbeName = u"hosts"_s;
+const QString kForwardLookupCheckId = u"forward"_s;
+const QString kReverseLookupCheckId = u"reverse"_s;
+const QString kLoopbackCheckId = u"loopback"_s;
+const QString kPortsCheckId = u"ports"_s;
 
 /// Resolves host names for all tasks of one plan, which run in parallel.
 ///
@@ -205,102 +211,105 @@ const QString kPortsCheck = u"ports"_s;
 /// After several timeouts in a row, the remaining names are reported as unanswered at once.
 class FailFastResolver {
 public:
-    ResolvedName resolve(const QString &name, const ProbeRun &run);
+    HostLookupResult resolve(const QString &name, const ProbeRun &run);
 
 private:
-    static constexpr int kMaxTimeoutsInARow = 16;
+    static constexpr int kMaxConsecutiveTimeouts = 16;
 
-    std::atomic<int> m_timeoutsInARow = 0;
+    std::atomic<int> m_consecutiveTimeoutCount = 0;
 };
 
-ResolvedName FailFastResolver::resolve(const QString &name, const ProbeRun &run)
+HostLookupResult FailFastResolver::resolve(const QString &name, const ProbeRun &run)
 {
-    ResolvedName resolved;
-    if (m_timeoutsInARow >= kMaxTimeoutsInARow) {
-        resolved.hasResolverResponded = false;
-        return resolved;
+    HostLookupResult lookupResult;
+    if (m_consecutiveTimeoutCount >= kMaxConsecutiveTimeouts) {
+        lookupResult.hasResolverResponded = false;
+        return lookupResult;
     }
     if (const Result<QStringList> addresses = resolveName(name, run))
-        resolved.addresses = *addresses;
+        lookupResult.addresses = *addresses;
     else
-        resolved.errorText = addresses.error().message;
-    resolved.hasResolverResponded = run.remainingMs() > 0;
-    if (resolved.hasResolverResponded)
-        m_timeoutsInARow = 0;
+        lookupResult.errorText = addresses.error().message;
+    lookupResult.hasResolverResponded = run.remainingMs() > 0;
+    if (lookupResult.hasResolverResponded)
+        m_consecutiveTimeoutCount = 0;
     else if (!run.isCancelled())
-        ++m_timeoutsInARow;
-    if (!resolved.addresses.isEmpty())
-        resolved.reverseName = resolveAddress(resolved.addresses.first(), run).value_or(QString());
-    return resolved;
+        ++m_consecutiveTimeoutCount;
+    if (!lookupResult.addresses.isEmpty())
+        lookupResult.reverseDnsName =
+            lookUpReverseDnsName(lookupResult.addresses.first(), run).value_or(QString());
+    return lookupResult;
 }
 
 void testHostName(const PlannedHostName &name, FailFastResolver &resolver, ProbeRun &run)
 {
-    const ResolvedName resolved = resolver.resolve(name.name, run);
+    const HostLookupResult lookupResult = resolver.resolve(name.name, run);
     if (run.isCancelled())
-        return run.skipRest(Text::tr("Stopped"));
-    QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(resolved.addresses)}};
+        return run.skipRemainingChecks(Text::tr("Stopped"));
+    QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(lookupResult.addresses)}};
     if (!name.plannedAddress.isEmpty())
         facts.insert(u"planned"_s, name.plannedAddress);
-    const CheckResult forwardResult = checkForwardLookup(name, resolved);
-    run.report(kForwardLookupCheck, forwardResult.status, forwardResult.summary, forwardResult.hint,
-               facts);
-    const CheckResult reverseResult = checkReverseLookup(name, resolved);
-    run.report(kReverseLookupCheck, reverseResult.status, reverseResult.summary, reverseResult.hint,
-               resolved.reverseName.isEmpty()
+    const CheckResult forwardResult = checkForwardLookup(name, lookupResult);
+    run.report(kForwardLookupCheckId, forwardResult.status, forwardResult.summary,
+               forwardResult.hint, facts);
+    const CheckResult reverseResult = checkReverseLookup(name, lookupResult);
+    run.report(kReverseLookupCheckId, reverseResult.status, reverseResult.summary,
+               reverseResult.hint,
+               lookupResult.reverseDnsName.isEmpty()
                    ? QJsonObject()
-                   : QJsonObject{{u"name"_s, run.redacted(resolved.reverseName)}});
-    const CheckResult loopback = checkLoopback(name, resolved);
-    run.report(kLoopbackCheck, loopback.status, loopback.summary, loopback.hint);
+                   : QJsonObject{{u"name"_s, run.redacted(lookupResult.reverseDnsName)}});
+    const CheckResult loopbackResult = checkLoopback(name, lookupResult);
+    run.report(kLoopbackCheckId, loopbackResult.status, loopbackResult.summary,
+               loopbackResult.hint);
 }
 
 /// Formats ports as a comma-separated list, such as "9443 (Web console and services (HTTPS))".
 QString portsText(const QList<EffectivePort> &ports)
 {
-    QStringList texts;
+    QStringList portDescriptions;
     for (const EffectivePort &port : ports)
-        texts.append(u"%1 (%2)"_s.arg(port.number).arg(port.description));
-    return texts.join(", "_L1);
+        portDescriptions.append(u"%1 (%2)"_s.arg(port.number).arg(port.description));
+    return portDescriptions.join(", "_L1);
 }
 
 QJsonArray portNumbers(const QList<EffectivePort> &ports)
 {
-    QJsonArray numbers;
+    QJsonArray portNumberArray;
     for (const EffectivePort &port : ports)
-        numbers.append(port.number);
-    return numbers;
+        portNumberArray.append(port.number);
+    return portNumberArray;
 }
 
 /// Returns the process ID of the DAS server that runs in the node's installation folder, or 0 if
-/// none runs. `launcher` is the relative path of the start script, and is used to locate
+/// none runs. `startScriptPath` is the relative path of the start script, and is used to locate
 /// wso2carbon.pid.
-qint64 runningServerPid(const NodePlan &node, const QString &launcher)
+qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
         return pid;
-    const QString runtimeFolder = launcher.section(u"/bin/"_s, 0, 0);
-    return runtimeFolder == launcher || runtimeFolder.isEmpty()
+    const QString runtimeFolder = startScriptPath.section(u"/bin/"_s, 0, 0);
+    return runtimeFolder == startScriptPath || runtimeFolder.isEmpty()
                ? 0
                : readServerPid(u"%1/%2/wso2carbon.pid"_s.arg(node.home, runtimeFolder));
 }
 
-void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QString &launcher,
-               ProbeRun &run)
+void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
+               const QString &startScriptPath, ProbeRun &run)
 {
     const QList<EffectivePort> occupiedPorts = takenPorts(ports, node);
     if (occupiedPorts.isEmpty())
-        return run.report(kPortsCheck, ProbeStatus::Passed,
+        return run.report(kPortsCheckId, ProbeStatus::Passed,
                           Text::tr("All %1 ports of %2 are free").arg(ports.size()).arg(node.id));
     const QJsonObject facts{{u"taken"_s, portNumbers(occupiedPorts)}};
-    if (const qint64 pid = runningServerPid(node, launcher))
-        return run.report(kPortsCheck, ProbeStatus::Warned,
+    if (const qint64 pid = runningServerPid(node, startScriptPath))
+        return run.report(kPortsCheckId, ProbeStatus::Warned,
                           Text::tr("%1 is already running (process %2) and uses %3")
                               .arg(node.id, QString::number(pid), portsText(occupiedPorts)),
                           Text::tr("Stop it before its files are replaced"), facts);
     const bool isRequiredPortTaken = std::ranges::any_of(
         occupiedPorts, [](const EffectivePort &port) { return port.audience != "none"_L1; });
     run.report(
-        kPortsCheck, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
+        kPortsCheckId, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")
             .arg(node.id, portsText(occupiedPorts)),
         Text::tr("Find it with “ss -ltnp” and stop it, or use another port or port offset for %1")
@@ -311,12 +320,12 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
 ProbeTask createHostNameTask(const PlannedHostName &name,
                              const std::shared_ptr<FailFastResolver> &resolver)
 {
-    return {kHostsProbe,
+    return {kHostsProbeName,
             name.name,
             name.settingKey,
-            {{kForwardLookupCheck, Text::tr("Name to address")},
-             {kReverseLookupCheck, Text::tr("Address to name")},
-             {kLoopbackCheck, Text::tr("Loopback")}},
+            {{kForwardLookupCheckId, Text::tr("Name to address")},
+             {kReverseLookupCheckId, Text::tr("Address to name")},
+             {kLoopbackCheckId, Text::tr("Loopback")}},
             {},
             {},
             [name, resolver](ProbeRun &run) { testHostName(name, *resolver, run); }};
@@ -336,14 +345,14 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
         if (!isLocalAddress(node.ip, localAddresses))
             continue;
         const auto runPortTest =
-            [node, launcher = input.profile->launcher,
+            [node, startScriptPath = input.profile->launcher,
              ports = effectivePorts(*input.profile, input.plan, node)](ProbeRun &probeRun) {
-                testPorts(node, ports, launcher, probeRun);
+                testPorts(node, ports, startScriptPath, probeRun);
             };
-        tasks.append({kHostsProbe,
+        tasks.append({kHostsProbeName,
                       node.ip,
                       u"nodes/%1/ip"_s.arg(i),
-                      {{kPortsCheck, Text::tr("Free ports")}},
+                      {{kPortsCheckId, Text::tr("Free ports")}},
                       {},
                       {},
                       runPortTest});
@@ -355,7 +364,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
 
 Probe hostsProbe()
 {
-    return {kHostsProbe, Text::tr("Hosts"), hostsTasks};
+    return {kHostsProbeName, Text::tr("Hosts"), hostsTasks};
 }
 
 } // namespace das

@@ -11,7 +11,8 @@ bool isPortTaken(const QString &address, int port)
 {
     if (port < 1 || port > 65535)
         return false;
-    // Java also sets SO_REUSEADDR, so recently closed connections do not count as using the port.
+    // The port is bound with SO_REUSEADDR, as the Java server will bind it. A recently closed
+    // connection then does not make the port appear to be in use.
     QTcpSocket socket;
     const QHostAddress bindAddress =
         address.isEmpty() ? QHostAddress(QHostAddress::Any) : QHostAddress(address);
@@ -28,11 +29,11 @@ bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddr
 
 QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node)
 {
-    QList<EffectivePort> taken;
-    std::ranges::copy_if(ports, std::back_inserter(taken), [&node](const EffectivePort &port) {
+    QList<EffectivePort> portsInUse;
+    std::ranges::copy_if(ports, std::back_inserter(portsInUse), [&node](const EffectivePort &port) {
         return isPortTaken(port.id == "hazelcast"_L1 ? node.ip.trimmed() : QString(), port.number);
     });
-    return taken;
+    return portsInUse;
 }
 
 } // namespace das

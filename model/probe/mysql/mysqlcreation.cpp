@@ -28,19 +28,19 @@ bool dropCreatedTables(MySqlSession &session, const QStringList &statements)
     static const QRegularExpression createTablePattern(
         u"^CREATE TABLE (IF NOT EXISTS )?([A-Z0-9_]+)"_s,
         QRegularExpression::CaseInsensitiveOption);
-    bool allSucceeded = session.query(u"SET SESSION foreign_key_checks = 0"_s).has_value();
+    bool areAllTablesDropped = session.query(u"SET SESSION foreign_key_checks = 0"_s).has_value();
     for (const QString &statement : statements) {
         if (const auto match = createTablePattern.match(statement); match.hasMatch())
-            allSucceeded =
+            areAllTablesDropped =
                 session.query(u"DROP TABLE IF EXISTS "_s + match.captured(2)).has_value() &&
-                allSucceeded;
+                areAllTablesDropped;
     }
-    return allSucceeded;
+    return areAllTablesDropped;
 }
 
 } // namespace
 
-Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringList &created)
+Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringList &createdDatabases)
 {
     const auto handshake = readMySqlGreeting(run, input.plan.connection());
     if (!handshake)
@@ -63,7 +63,7 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
         const QString characterSet =
             characterSetOf(profileOrEmpty(input), database.tables, server->supportsLongKeys());
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
-            created.append(database.name);
+            createdDatabases.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)
             return failWithFault(sessionFault(session, input, run));
     }
@@ -72,7 +72,7 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
 
 Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
                                const PlannedDatasource &datasource,
-                               const TableStatements &statements)
+                               const TableStatementsProvider &statements)
 {
     ProbeInput datasourceInput = input;
     datasourceInput.plan.connection().user = datasource.user;
@@ -86,8 +86,9 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     if (!session.open(mySqlCredentials(datasourceInput, *handshake)) ||
         !session.query(u"USE "_s + name))
         return failWithFault(sessionFault(session, datasourceInput, run));
-    // A named MySQL lock prevents two DAS Setup processes from creating the same tables at once,
-    // where the one that fails would drop the tables of the other.
+    // A MySQL lock keeps two DAS Setup processes from creating the same tables at once. Without the
+    // lock, one process would fail, and its cleanup would drop the tables that the other had
+    // created.
     if (firstCell(session.query(
             u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s)) != "1"_L1)
         return fail(Text::tr("Another program is creating its tables. Try again later"));
@@ -105,16 +106,16 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         u"SET SESSION sql_mode = REPLACE(REPLACE(@@SESSION.sql_mode, 'NO_ZERO_DATE', ''), "
         "'NO_ZERO_IN_DATE', '')"_s);
     const MySqlVersion &version = handshake->greeting.version;
-    const bool usesStrictScript =
+    const bool usesStrictModeScript =
         refusesZeroDates && (version.isMariaDb || version.isMySqlAtLeast(5, 6));
-    const Result<QStringList> script = statements(usesStrictScript);
-    if (!script)
-        return tl::unexpected(script.error());
-    for (const QString &statement : *script) {
+    const Result<QStringList> scriptStatements = statements(usesStrictModeScript);
+    if (!scriptStatements)
+        return tl::unexpected(scriptStatements.error());
+    for (const QString &statement : *scriptStatements) {
         if (session.query(statement))
             continue;
         Error error = failWithFault(sessionFault(session, datasourceInput, run)).value();
-        if (!dropCreatedTables(session, *script))
+        if (!dropCreatedTables(session, *scriptStatements))
             error.message +=
                 u". "_s +
                 Text::tr("It may contain only some of its tables. Drop it to create it again");

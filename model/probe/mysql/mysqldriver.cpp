@@ -17,11 +17,11 @@ CheckResult checkMariaDbDriver(const JarSurvey &jar, const QString &urlOptions)
     if (isUnsupportedMariaDbDriver(jar.version))
         return {ProbeStatus::Failed, Text::tr("%1 is not supported").arg(jar.name()),
                 Text::tr("Use MySQL Connector/J 5.1.49, which also supports MariaDB")};
-    if (const QStringList missing = missingMariaDbOptions(jar.version, urlOptions);
-        !missing.isEmpty())
+    if (const QStringList missingUrlParameters = missingMariaDbOptions(jar.version, urlOptions);
+        !missingUrlParameters.isEmpty())
         return {ProbeStatus::Failed, Text::tr("MariaDB Connector/J requires URL parameters"),
                 Text::tr("Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49")
-                    .arg(missing.join(u'&'))};
+                    .arg(missingUrlParameters.join(u'&'))};
     return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
 }
 
@@ -58,14 +58,15 @@ QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &
         return {};
     if (urlEnablesTls12)
         return {5, 1, 46};
-    const bool isRecentMySql56 =
+    const bool isMySql56WithTls12 =
         serverVersion >= QVersionNumber(5, 6, 46) && serverVersion < QVersionNumber(5, 7);
-    return isRecentMySql56 || serverVersion >= QVersionNumber(5, 7, 28) ? QVersionNumber(5, 1, 49)
-                                                                        : QVersionNumber(8, 0);
+    return isMySql56WithTls12 || serverVersion >= QVersionNumber(5, 7, 28)
+               ? QVersionNumber(5, 1, 49)
+               : QVersionNumber(8, 0);
 }
 
 /// Returns whether the server offers TLS 1.0 or 1.1, which Java accepted before 8u291.
-bool offersOldTls(const MySqlServer &server)
+bool offersTlsBelow12(const MySqlServer &server)
 {
     const QStringList versions = server.variables.value(u"tls_version"_s).split(u',');
     return versions.first().isEmpty() || std::ranges::any_of(versions, [](const QString &version) {
@@ -84,11 +85,11 @@ CheckResult driverTooOldResult(const MySqlServer &server, const JarSurvey &jar,
         return {ProbeStatus::Warned,
                 Text::tr("Not every Connector/J can connect to %1").arg(server.version.text()),
                 hint};
-    const bool worksWithOldJava =
-        server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersOldTls(server);
+    const bool worksOnlyWithOldJava =
+        server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersTlsBelow12(server);
     return {
-        worksWithOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
-        worksWithOldJava
+        worksOnlyWithOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
+        worksOnlyWithOldJava
             ? Text::tr("%1 supports no TLS version that Java accepts since 8u291").arg(jar.name())
             : Text::tr("%1 is too old for %2").arg(jar.name(), server.version.text()),
         hint};
@@ -111,15 +112,16 @@ CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer 
                                      const JarSurvey &jar)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    if (CheckResult classResult = checkDriverClass(jar, mysql.driverClass);
-        !classResult.summary.isEmpty())
-        return classResult;
+    if (CheckResult driverClassResult = checkDriverClass(jar, mysql.driverClass);
+        !driverClassResult.summary.isEmpty())
+        return driverClassResult;
     if (mysql.driverClass.contains("mariadb"_L1, Qt::CaseInsensitive))
         return checkMariaDbDriver(jar, mysql.urlOptions);
     const QVersionNumber minimumVersion = minimumDriverVersion(input, server);
-    const bool isVersionUnknown = jar.version.isNull() && mysql.driverClass != kConnectorJ8Class;
+    const bool isDriverVersionUnknown =
+        jar.version.isNull() && mysql.driverClass != kConnectorJ8Class;
     if (!minimumVersion.isNull() &&
-        (isVersionUnknown || (!jar.version.isNull() && jar.version < minimumVersion)))
+        (isDriverVersionUnknown || (!jar.version.isNull() && jar.version < minimumVersion)))
         return driverTooOldResult(server, jar, minimumVersion);
     if (needsPublicKeyRetrieval(input, server))
         return {
@@ -136,11 +138,11 @@ CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer 
 CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server)
 {
     const JarSurvey jar = surveyJar(input.plan.connection().driverJar);
-    CheckResult verdict = checkDriverCompatibility(input, server, jar);
-    verdict.facts = {{u"driverClass"_s, input.plan.connection().driverClass},
-                     {u"driverJar"_s, jar.name()},
-                     {u"driverVersion"_s, jar.version.toString()}};
-    return verdict;
+    CheckResult compatibilityResult = checkDriverCompatibility(input, server, jar);
+    compatibilityResult.facts = {{u"driverClass"_s, input.plan.connection().driverClass},
+                                 {u"driverJar"_s, jar.name()},
+                                 {u"driverVersion"_s, jar.version.toString()}};
+    return compatibilityResult;
 }
 
 } // namespace das

@@ -40,11 +40,11 @@ QString readIdentifier(QStringView text, qsizetype &position)
 
 /// Calls `visit(index)` for each character outside quotes and parentheses. Stops when `visit`
 /// returns false.
-template <typename Visit>
-void forEachTopLevelChar(QStringView text, Visit visit)
+template <typename CharVisitor>
+void forEachUnnestedChar(QStringView text, CharVisitor visit)
 {
     QChar quote;
-    int depth = 0;
+    int parenthesisDepth = 0;
     for (qsizetype i = 0; i < text.size(); ++i) {
         const QChar c = text.at(i);
         if (!quote.isNull()) {
@@ -54,8 +54,8 @@ void forEachTopLevelChar(QStringView text, Visit visit)
         }
         if (c == u'`' || c == u'"' || c == u'\'')
             quote = c;
-        depth += c == u'(' ? 1 : c == u')' ? -1 : 0;
-        if (quote.isNull() && depth == 0 && !visit(i))
+        parenthesisDepth += c == u'(' ? 1 : c == u')' ? -1 : 0;
+        if (quote.isNull() && parenthesisDepth == 0 && !visit(i))
             return;
     }
 }
@@ -64,13 +64,13 @@ void forEachTopLevelChar(QStringView text, Visit visit)
 QStringList parsePrivileges(QStringView text)
 {
     QStringList privileges;
-    const auto addPrivilege = [&privileges](QStringView part) {
-        const QString name = part.toString().simplified().toUpper();
+    const auto addPrivilege = [&privileges](QStringView privilegeText) {
+        const QString name = privilegeText.toString().simplified().toUpper();
         if (!name.isEmpty() && !name.contains(u'('))
             privileges.append(name == "ALL"_L1 ? QString(kAllPrivileges) : name);
     };
     qsizetype begin = 0;
-    forEachTopLevelChar(text, [&](qsizetype i) {
+    forEachUnnestedChar(text, [&](qsizetype i) {
         if (text.at(i) == u',') {
             addPrivilege(text.sliced(begin, i - begin));
             begin = i + 1;
@@ -85,7 +85,7 @@ QStringList parsePrivileges(QStringView text)
 qsizetype indexOfOnKeyword(QStringView line)
 {
     qsizetype keywordIndex = -1;
-    forEachTopLevelChar(line, [&](qsizetype i) {
+    forEachUnnestedChar(line, [&](qsizetype i) {
         if (line.sliced(i).startsWith(" ON "_L1, Qt::CaseInsensitive))
             keywordIndex = i;
         return keywordIndex < 0;
@@ -96,17 +96,19 @@ qsizetype indexOfOnKeyword(QStringView line)
 std::optional<MySqlGrant> parseGrant(const QString &text)
 {
     constexpr QLatin1StringView kOnKeyword{" ON "};
-    constexpr QLatin1StringView kGrant{"GRANT "};
-    constexpr QLatin1StringView kRevoke{"REVOKE "};
+    constexpr QLatin1StringView kGrantPrefix{"GRANT "};
+    constexpr QLatin1StringView kRevokePrefix{"REVOKE "};
     const QStringView line(text);
     MySqlGrant grant;
-    grant.isRevoked = line.startsWith(kRevoke, Qt::CaseInsensitive);
-    const qsizetype onIndex = indexOfOnKeyword(line);
-    if (onIndex < 0 || (!grant.isRevoked && !line.startsWith(kGrant, Qt::CaseInsensitive)))
+    grant.isRevoked = line.startsWith(kRevokePrefix, Qt::CaseInsensitive);
+    const qsizetype onKeywordIndex = indexOfOnKeyword(line);
+    if (onKeywordIndex < 0 ||
+        (!grant.isRevoked && !line.startsWith(kGrantPrefix, Qt::CaseInsensitive)))
         return {};
-    const qsizetype begin = std::min(onIndex, grant.isRevoked ? kRevoke.size() : kGrant.size());
-    grant.privileges = parsePrivileges(line.sliced(begin, onIndex - begin));
-    qsizetype position = onIndex + kOnKeyword.size();
+    const qsizetype begin =
+        std::min(onKeywordIndex, grant.isRevoked ? kRevokePrefix.size() : kGrantPrefix.size());
+    grant.privileges = parsePrivileges(line.sliced(begin, onKeywordIndex - begin));
+    qsizetype position = onKeywordIndex + kOnKeyword.size();
     grant.database = readIdentifier(line, position);
     // Only grants on a whole database end in ".*". Grants on tables and routines are ignored.
     if (!line.sliced(std::min(position, line.size())).startsWith(".* "_L1))
@@ -117,30 +119,30 @@ std::optional<MySqlGrant> parseGrant(const QString &text)
     return grant;
 }
 
-bool matchesLikePattern(QStringView pattern, QStringView name, bool isLiteral)
+bool matchesLikePattern(QStringView pattern, QStringView name, bool hasLiteralWildcards)
 {
-    if (isLiteral)
+    if (hasLiteralWildcards)
         return pattern == name;
     // After a mismatch, matching backtracks to the last % and lets it match one more character.
     qsizetype patternIndex = 0;
     qsizetype nameIndex = 0;
-    qsizetype wildcardIndex = -1;
-    qsizetype nameIndexAtWildcard = 0;
+    qsizetype lastWildcardIndex = -1;
+    qsizetype backtrackNameIndex = 0;
     while (nameIndex < name.size()) {
         const bool isEscaped =
             patternIndex + 1 < pattern.size() && pattern.at(patternIndex) == u'\\';
-        const qsizetype tokenLength = isEscaped ? 2 : 1;
+        const qsizetype patternTokenLength = isEscaped ? 2 : 1;
         if (patternIndex < pattern.size() && !isEscaped && pattern.at(patternIndex) == u'%') {
-            wildcardIndex = patternIndex++;
-            nameIndexAtWildcard = nameIndex;
+            lastWildcardIndex = patternIndex++;
+            backtrackNameIndex = nameIndex;
         } else if (patternIndex < pattern.size() &&
                    ((!isEscaped && pattern.at(patternIndex) == u'_') ||
-                    pattern.at(patternIndex + tokenLength - 1) == name.at(nameIndex))) {
-            patternIndex += tokenLength;
+                    pattern.at(patternIndex + patternTokenLength - 1) == name.at(nameIndex))) {
+            patternIndex += patternTokenLength;
             ++nameIndex;
-        } else if (wildcardIndex >= 0) {
-            patternIndex = wildcardIndex + 1;
-            nameIndex = ++nameIndexAtWildcard;
+        } else if (lastWildcardIndex >= 0) {
+            patternIndex = lastWildcardIndex + 1;
+            nameIndex = ++backtrackNameIndex;
         } else {
             return false;
         }
@@ -150,11 +152,12 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool isLiteral)
     return patternIndex == pattern.size();
 }
 
-/// Ranks a database pattern by the index of its first wildcard. A higher value is more specific,
-/// and a pattern without wildcards has the highest value.
-qsizetype patternSpecificity(const QString &pattern, const GrantMatching &matching)
+/// Returns how specific the database name pattern of a grant is, as the position of its first
+/// wildcard. For example, "das%" (3) is more specific than "d%" (1). A pattern without wildcards
+/// gets the highest value.
+qsizetype patternSpecificity(const QString &pattern, const GrantMatchRules &matchRules)
 {
-    if (matching.hasLiteralWildcards)
+    if (matchRules.hasLiteralWildcards)
         return std::numeric_limits<qsizetype>::max();
     for (qsizetype i = 0; i < pattern.size(); ++i) {
         if (pattern.at(i) == u'\\')
@@ -167,7 +170,7 @@ qsizetype patternSpecificity(const QString &pattern, const GrantMatching &matchi
 
 /// Returns the privileges that one user or role has on `database`.
 QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &grantee,
-                                const QString &database, const GrantMatching &matching)
+                                const QString &database, const GrantMatchRules &matchRules)
 {
     QSet<QString> privileges;
     const MySqlGrant *mostSpecificGrant = nullptr;
@@ -176,10 +179,10 @@ QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &
             continue;
         if (grant.database == "*"_L1)
             privileges.unite({grant.privileges.cbegin(), grant.privileges.cend()});
-        else if (grantCovers(grant.database, database, matching) &&
+        else if (grantCovers(grant.database, database, matchRules) &&
                  (mostSpecificGrant == nullptr ||
-                  patternSpecificity(grant.database, matching) >
-                      patternSpecificity(mostSpecificGrant->database, matching)))
+                  patternSpecificity(grant.database, matchRules) >
+                      patternSpecificity(mostSpecificGrant->database, matchRules)))
             mostSpecificGrant = &grant;
     }
     if (privileges.contains(kAllPrivileges)) {
@@ -188,7 +191,7 @@ QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &
     }
     for (const MySqlGrant &grant : grants) {
         if (grant.grantee == grantee && grant.isRevoked &&
-            grantCovers(grant.database, database, {matching.ignoreCase, true}))
+            grantCovers(grant.database, database, {matchRules.ignoreCase, true}))
             privileges.subtract({grant.privileges.cbegin(), grant.privileges.cend()});
     }
     if (mostSpecificGrant != nullptr)
@@ -209,26 +212,27 @@ QList<MySqlGrant> parseGrants(const QStringList &lines)
     return grants;
 }
 
-bool grantCovers(const QString &pattern, const QString &database, const GrantMatching &matching)
+bool grantCovers(const QString &pattern, const QString &database, const GrantMatchRules &matchRules)
 {
-    return matching.ignoreCase
+    return matchRules.ignoreCase
                ? matchesLikePattern(pattern.toLower(), database.toLower(),
-                                    matching.hasLiteralWildcards)
-               : matchesLikePattern(pattern, database, matching.hasLiteralWildcards);
+                                    matchRules.hasLiteralWildcards)
+               : matchesLikePattern(pattern, database, matchRules.hasLiteralWildcards);
 }
 
 QStringList missingPrivileges(const QList<MySqlGrant> &grants, const QString &database,
-                              const QStringList &needed, const GrantMatching &matching)
+                              const QStringList &requiredPrivileges,
+                              const GrantMatchRules &matchRules)
 {
     QSet<QString> privileges;
     QSet<QString> grantees;
     for (const MySqlGrant &grant : grants)
         grantees.insert(grant.grantee);
     for (const QString &grantee : std::as_const(grantees))
-        privileges.unite(granteePrivileges(grants, grantee, database, matching));
+        privileges.unite(granteePrivileges(grants, grantee, database, matchRules));
     if (privileges.contains(kAllPrivileges))
         return {};
-    QStringList missing = needed;
+    QStringList missing = requiredPrivileges;
     missing.removeIf(
         [&privileges](const QString &privilege) { return privileges.contains(privilege); });
     return missing;

@@ -23,7 +23,7 @@ struct MySqlGrant {
 };
 
 /// The server settings that decide how database names in grants are matched.
-struct GrantMatching {
+struct GrantMatchRules {
     /// True if the server variable lower_case_table_names is not 0.
     bool ignoreCase = false;
     /// True if MySQL 8 has partial_revokes on, which makes _ and % ordinary characters.
@@ -35,12 +35,14 @@ QList<MySqlGrant> parseGrants(const QStringList &lines);
 
 /// Returns whether the database pattern of a grant matches `database`. In the pattern, a backslash
 /// escapes the wildcards _ and %.
-bool grantCovers(const QString &pattern, const QString &database, const GrantMatching &matching);
+bool grantCovers(const QString &pattern, const QString &database,
+                 const GrantMatchRules &matchRules);
 
-/// Returns the privileges in `needed` that `grants` do not give on the whole of `database`. As on
-/// the server, only the most specific of several matching database patterns counts.
+/// Returns those of `requiredPrivileges` that the user lacks on `database`. If several database
+/// name patterns in `grants` match, only the most specific one counts, as in MySQL itself.
 QStringList missingPrivileges(const QList<MySqlGrant> &grants, const QString &database,
-                              const QStringList &needed, const GrantMatching &matching);
+                              const QStringList &requiredPrivileges,
+                              const GrantMatchRules &matchRules);
 
 /// Returns the privileges needed to create and use the product's tables, indexes and foreign keys.
 const QStringList &requiredTablePrivileges();

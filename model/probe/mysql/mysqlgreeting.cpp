@@ -10,12 +10,12 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kHeaderSize = 4;
+constexpr qsizetype kGreetingHeaderBytes = 4;
 /// The longest MySQL greeting packet that is accepted, in bytes. The limit detects other protocols,
 /// whose first bytes usually decode as a packet length of several megabytes.
 constexpr qsizetype kMaxGreetingLength = 4096;
-constexpr quint16 kTlsCapability = 0x0800;
-constexpr quint32 kPluginAuthCapability = 0x00080000;
+constexpr quint16 kTlsCapabilityFlag = 0x0800;
+constexpr quint32 kPluginAuthCapabilityFlag = 0x00080000;
 constexpr char kProtocolVersion10 = '\x0a';
 constexpr char kErrorPacketMarker = '\xff';
 
@@ -46,7 +46,7 @@ bool MySqlVersion::isMySqlAtLeast(int minMajor, int minMinor) const
 
 QVersionNumber MySqlVersion::reportedVersion() const
 {
-    return hasCompatibilityPrefix ? QVersionNumber(5, 5, 5) : QVersionNumber(major, minor, patch);
+    return hasMariaDbVersionPrefix ? QVersionNumber(5, 5, 5) : QVersionNumber(major, minor, patch);
 }
 
 QString MySqlVersion::text() const
@@ -71,7 +71,7 @@ MySqlVersion mySqlVersion(QStringView text)
 
 qsizetype greetingLength(const QByteArray &header)
 {
-    if (header.size() != kHeaderSize || header.at(3) != 0)
+    if (header.size() != kGreetingHeaderBytes || header.at(3) != 0)
         return 0;
     const qsizetype length = qFromLittleEndian<quint32>(header.constData()) & 0xffffff;
     return length <= kMaxGreetingLength ? length : 0;
@@ -88,30 +88,31 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
     const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
     if (body.size() >= 3 && body.front() == kErrorPacketMarker)
         return parseErrorPacket(body);
-    const qsizetype versionEnd = body.indexOf('\0');
-    if (!body.startsWith(kProtocolVersion10) || versionEnd < 2)
+    const qsizetype versionEndOffset = body.indexOf('\0');
+    if (!body.startsWith(kProtocolVersion10) || versionEndOffset < 2)
         return tl::unexpected(notMySqlError);
-    const qsizetype capabilitiesOffset = versionEnd + 1 + kBytesBeforeCapabilities;
+    const qsizetype capabilitiesOffset = versionEndOffset + 1 + kBytesBeforeCapabilities;
     if (body.size() < capabilitiesOffset + 2)
         return tl::unexpected(notMySqlError);
     MySqlGreeting greeting;
-    greeting.versionText = QString::fromUtf8(body.mid(1, versionEnd - 1));
+    greeting.versionText = QString::fromUtf8(body.mid(1, versionEndOffset - 1));
     greeting.version = mySqlVersion(greeting.versionText);
-    greeting.offersTls = (readUInt16(body, capabilitiesOffset) & kTlsCapability) != 0;
+    greeting.offersTls = (readUInt16(body, capabilitiesOffset) & kTlsCapabilityFlag) != 0;
     const qsizetype challengeOffset = capabilitiesOffset + kBytesBeforeChallenge;
     if (body.size() < challengeOffset)
         return greeting;
-    const quint32 upperCapabilities = quint32(readUInt16(body, capabilitiesOffset + 5)) << 16;
-    if ((upperCapabilities & kPluginAuthCapability) == 0)
+    const quint32 upperCapabilityFlags = quint32(readUInt16(body, capabilitiesOffset + 5)) << 16;
+    if ((upperCapabilityFlags & kPluginAuthCapabilityFlag) == 0)
         return greeting;
     constexpr qsizetype kChallengeFirstPartSize = 8;
-    constexpr qsizetype kMinChallengeRestSize = 13;
-    const qsizetype challengeRestSize =
-        std::max(kMinChallengeRestSize,
+    constexpr qsizetype kMinChallengeSecondPartSize = 13;
+    const qsizetype challengeSecondPartSize =
+        std::max(kMinChallengeSecondPartSize,
                  qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kChallengeFirstPartSize);
-    const QByteArray plugin = body.mid(challengeOffset + challengeRestSize);
-    greeting.authPlugin = QString::fromUtf8(plugin.first(
-        std::max<qsizetype>(0, plugin.indexOf('\0') < 0 ? plugin.size() : plugin.indexOf('\0'))));
+    const QByteArray authPluginField = body.mid(challengeOffset + challengeSecondPartSize);
+    greeting.authPlugin = QString::fromUtf8(authPluginField.first(
+        std::max<qsizetype>(0, authPluginField.indexOf('\0') < 0 ? authPluginField.size()
+                                                                 : authPluginField.indexOf('\0'))));
     return greeting;
 }
 

@@ -20,7 +20,7 @@ struct MySqlVersion {
     int minor = 0;
     int patch = 0;
     /// True if the version text starts with "5.5.5-", as MariaDB 10 reports it to clients.
-    bool hasCompatibilityPrefix = false;
+    bool hasMariaDbVersionPrefix = false;
 
     /// Returns whether the server is MySQL (not MariaDB) of at least the given version.
     bool isMySqlAtLeast(int minMajor, int minMinor) const;

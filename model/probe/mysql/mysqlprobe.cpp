@@ -11,8 +11,9 @@ namespace {
 
 void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlGreeting &greeting)
 {
-    run.report(kServerCheck, ProbeStatus::Passed,
-               Text::tr("%1 responds: %2").arg(databaseTarget(mysql), greeting.version.text()), {},
+    run.report(kServerCheckId, ProbeStatus::Passed,
+               Text::tr("%1 responds: %2").arg(databaseHostAndPort(mysql), greeting.version.text()),
+               {},
                {{u"product"_s, greeting.version.isMariaDb ? u"MariaDB"_s : u"MySQL"_s},
                 {u"version"_s, run.redacted(greeting.versionText)},
                 {u"authPlugin"_s, run.redacted(greeting.authPlugin)},
@@ -27,19 +28,19 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
     const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
     if (tlsMode.use == TlsMode::Use::Always) {
         run.failAndSkipRemaining(
-            kTlsCheck,
+            kTlsCheckId,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              hint},
             Text::tr("Requires the encryption"), facts);
         return false;
     }
     if (tlsMode.isExplicit && tlsMode.use == TlsMode::Use::IfOffered)
-        run.report(kTlsCheck, ProbeStatus::Warned,
+        run.report(kTlsCheckId, ProbeStatus::Warned,
                    Text::tr("The connection is not encrypted: the server does not support it"),
                    hint, facts);
     else
-        run.report(kTlsCheck, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
-                   facts);
+        run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
+                   {}, facts);
     return true;
 }
 
@@ -53,7 +54,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                       const MySqlSession &session)
 {
     if (driverUsesTls && isClientLibraryError(session.errorCode()))
-        return run.report(kTlsCheck, ProbeStatus::Skipped,
+        return run.report(kTlsCheckId, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
     // Falls back to the plain text "TLS", because the client library discards the TLS version when
     // the server denies access.
@@ -64,7 +65,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                             {u"cipher"_s, session.tlsCipher()}};
     if (!driverUsesTls)
         run.report(
-            kTlsCheck, ProbeStatus::Passed,
+            kTlsCheckId, ProbeStatus::Passed,
             tlsMode.use == TlsMode::Use::Never
                 ? Text::tr("The URL parameters turn off encryption, which the server supports")
                 : Text::tr(
@@ -100,7 +101,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
                 ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
                            "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
                 : Text::tr("Remove useSSL=false from the JDBC URL")};
-    run.failAndSkipRemaining(kSignInCheck, fault, Text::tr("Requires the sign-in"),
+    run.failAndSkipRemaining(kSignInCheckId, fault, Text::tr("Requires the sign-in"),
                              {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
@@ -112,24 +113,24 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
     const TlsMode tlsMode = mySqlTlsMode(mysql.urlOptions, usesConnectorJ5(mysql));
     if (!handshake.greeting.offersTls && !reportTlsNotOffered(run, tlsMode))
         return false;
-    const bool isOpen = session.open(mySqlCredentials(input, handshake));
-    if (!isOpen && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.failAndSkipRemaining(kTlsCheck, sessionFault(session, input, run),
+    const bool isSignedIn = session.open(mySqlCredentials(input, handshake));
+    if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
+        run.failAndSkipRemaining(kTlsCheckId, sessionFault(session, input, run),
                                  Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
     if (handshake.greeting.offersTls)
         reportTlsOffered(run, tlsMode, usesTls(mysql, handshake.greeting), session);
-    if (!isOpen)
+    if (!isSignedIn)
         reportSignInFailure(run, input, handshake, session);
-    return isOpen;
+    return isSignedIn;
 }
 
 void reportServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
-    const CheckResult databases = checkDatabasesExist(input, server);
-    reportResult(run, u"databases"_s, databases);
-    if (databases.status == ProbeStatus::Failed)
+    const CheckResult databasesResult = checkDatabasesExist(input, server);
+    reportResult(run, u"databases"_s, databasesResult);
+    if (databasesResult.status == ProbeStatus::Failed)
         run.report(u"rights"_s, ProbeStatus::Skipped, Text::tr("Requires the databases"));
     else
         reportResult(run, u"rights"_s, checkPrivileges(input, server));
@@ -143,7 +144,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
 {
     const auto handshake = readMySqlGreeting(run, input.plan.connection());
     if (!handshake)
-        return run.failAndSkipRemaining(kServerCheck, handshake.error(),
+        return run.failAndSkipRemaining(kServerCheckId, handshake.error(),
                                         Text::tr("Requires the server"));
     reportGreeting(run, input.plan.connection(), handshake->greeting);
     MySqlSession session(run);
@@ -152,11 +153,12 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.failAndSkipRemaining(kSignInCheck, sessionFault(session, input, run),
+        return run.failAndSkipRemaining(kSignInCheckId, sessionFault(session, input, run),
                                         Text::tr("Requires the sign-in"),
                                         {{u"errorCode"_s, int(session.errorCode())}});
-    run.report(kSignInCheck, ProbeStatus::Passed, Text::tr("Signed in as %1").arg(server->account),
-               {}, {{u"account"_s, server->account}});
+    run.report(kSignInCheckId, ProbeStatus::Passed,
+               Text::tr("Signed in as %1").arg(server->account), {},
+               {{u"account"_s, server->account}});
     reportServerChecks(run, input, *server);
 }
 

@@ -7,28 +7,28 @@ namespace das {
 
 namespace {
 
-using Rows = QList<QStringList>;
+using ResultRows = QList<QStringList>;
 
 /// Converts rows of two columns to a map from the lower-case name to the value.
-QMap<QString, QString> toNameValueMap(const Rows &rows)
+QMap<QString, QString> toNameValueMap(const ResultRows &rows)
 {
-    QMap<QString, QString> pairs;
+    QMap<QString, QString> valueByName;
     for (const QStringList &row : rows) {
         if (row.size() >= 2)
-            pairs.insert(row.at(0).toLower(), row.at(1));
+            valueByName.insert(row.at(0).toLower(), row.at(1));
     }
-    return pairs;
+    return valueByName;
 }
 
-QStringList firstColumn(const Rows &rows)
+QStringList firstColumn(const ResultRows &rows)
 {
-    QStringList cells;
+    QStringList columnValues;
     for (const QStringList &row : rows)
-        cells += row.mid(0, 1);
-    return cells;
+        columnValues += row.mid(0, 1);
+    return columnValues;
 }
 
-bool readIdentity(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
+bool readUserAndServerTime(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
 {
     const auto rows =
         session.query(u"SELECT CURRENT_USER(), @@max_user_connections, UNIX_TIMESTAMP()"_s);
@@ -41,8 +41,8 @@ bool readIdentity(MySqlSession &session, const ProbeRun &run, MySqlServer &serve
     return true;
 }
 
-/// Reads the authentication plugin of the current user, which may differ from the server's default.
-/// Keeps the default from the greeting if the server does not show the plugin.
+/// Reads the authentication plugin of the signed-in user into `server`. If the query does not
+/// reveal the plugin, `server` keeps the server's default plugin.
 void readAuthPlugin(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
 {
     static const QRegularExpression pluginPattern(u"IDENTIFIED (?:WITH|VIA) '?(\\w+)"_s);
@@ -70,8 +70,8 @@ bool readCharacterSets(MySqlSession &session, MySqlServer &server)
         u"SELECT CHARACTER_SET_NAME, MAXLEN FROM information_schema.CHARACTER_SETS"_s);
     if (!rows)
         return false;
-    const QMap<QString, QString> sizes = toNameValueMap(*rows);
-    for (auto it = sizes.cbegin(); it != sizes.cend(); ++it)
+    const QMap<QString, QString> maxBytesByCharset = toNameValueMap(*rows);
+    for (auto it = maxBytesByCharset.cbegin(); it != maxBytesByCharset.cend(); ++it)
         server.bytesPerCharacter.insert(it.key(), it->toInt());
     return true;
 }
@@ -114,12 +114,13 @@ bool readTables(MySqlSession &session, const ProbeInput &input, MySqlServer &ser
 bool readGrants(MySqlSession &session, MySqlServer &server)
 {
     QString statement = u"SHOW GRANTS"_s;
-    // MySQL 8 lists the privileges of roles only with USING. MariaDB always lists active roles.
+    // On MySQL 8, SHOW GRANTS includes the privileges of the user's roles only if a USING clause
+    // names the roles. MariaDB needs no such clause.
     if (server.version.isMySqlAtLeast(8, 0)) {
-        const auto roles = session.query(u"SELECT CURRENT_ROLE()"_s);
-        if (!roles)
+        const auto roleRows = session.query(u"SELECT CURRENT_ROLE()"_s);
+        if (!roleRows)
             return false;
-        const QString roleNames = firstColumn(*roles).value(0);
+        const QString roleNames = firstColumn(*roleRows).value(0);
         if (!roleNames.isEmpty() && roleNames != "NONE"_L1)
             statement += u" FOR CURRENT_USER() USING "_s + roleNames;
     }
@@ -138,7 +139,7 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
     server.version = greeting.version;
     server.authPlugin = greeting.authPlugin;
     server.isEncrypted = !session.tlsCipher().isEmpty();
-    if (!readIdentity(session, run, server) || !readVariables(session, server) ||
+    if (!readUserAndServerTime(session, run, server) || !readVariables(session, server) ||
         !readCharacterSets(session, server) || !readSchemas(session, run, server) ||
         !readGrants(session, server) || !readTables(session, input, server))
         return {};

@@ -19,28 +19,30 @@ QString quotedAccount(const QString &account)
 }
 
 /// Returns `database`.* for the ON clause of a GRANT statement, with _ and % escaped.
-QString grantTarget(const QString &database, const GrantMatching &matching)
+QString grantOnClauseTarget(const QString &database, const GrantMatchRules &matchRules)
 {
-    QString escaped = database;
-    if (!matching.hasLiteralWildcards)
-        escaped.replace(u'_', u"\\_"_s).replace(u'%', u"\\%"_s);
-    return u'`' + escaped.replace(u'`', u"``"_s) + u"`.*"_s;
+    QString escapedDatabaseName = database;
+    if (!matchRules.hasLiteralWildcards)
+        escapedDatabaseName.replace(u'_', u"\\_"_s).replace(u'%', u"\\%"_s);
+    return u'`' + escapedDatabaseName.replace(u'`', u"``"_s) + u"`.*"_s;
 }
 
 bool mayCreate(const MySqlServer &server, const QString &database)
 {
-    return missingPrivileges(server.grants, database, {u"CREATE"_s}, server.grantMatching())
+    return missingPrivileges(server.grants, database, {u"CREATE"_s}, server.grantMatchRules())
         .isEmpty();
 }
 
 /// Returns the first two planned database names that differ only in case, as text such as "Regdb
 /// and regdb". Returns an empty string if there are none.
-QString findCaseCollision(const QList<PlannedDatabase> &planned)
+QString findCaseCollision(const QList<PlannedDatabase> &databasesInPlan)
 {
-    for (qsizetype i = 0; i < planned.size(); ++i) {
+    for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
         for (qsizetype j = 0; j < i; ++j) {
-            if (planned.at(i).name.compare(planned.at(j).name, Qt::CaseInsensitive) == 0)
-                return Text::tr("%1 and %2").arg(planned.at(j).name, planned.at(i).name);
+            if (databasesInPlan.at(i).name.compare(databasesInPlan.at(j).name,
+                                                   Qt::CaseInsensitive) == 0)
+                return Text::tr("%1 and %2")
+                    .arg(databasesInPlan.at(j).name, databasesInPlan.at(i).name);
         }
     }
     return {};
@@ -69,7 +71,7 @@ int MySqlServer::number(const QString &variable) const
     return variables.value(variable).toInt();
 }
 
-GrantMatching MySqlServer::grantMatching() const
+GrantMatchRules MySqlServer::grantMatchRules() const
 {
     return {ignoresCase(), isOn(u"partial_revokes"_s)};
 }
@@ -87,78 +89,83 @@ QString MySqlServer::findSchemaName(const QString &name) const
 
 bool MySqlServer::supportsLongKeys() const
 {
-    const QString format = variables.value(u"innodb_default_row_format"_s).toLower();
-    const bool formatAllowsLongKeys = format == "dynamic"_L1 || format == "compressed"_L1;
+    const QString defaultRowFormat = variables.value(u"innodb_default_row_format"_s).toLower();
+    const bool formatAllowsLongKeys =
+        defaultRowFormat == "dynamic"_L1 || defaultRowFormat == "compressed"_L1;
     return formatAllowsLongKeys &&
            (!variables.contains(u"innodb_large_prefix"_s) || isOn(u"innodb_large_prefix"_s));
 }
 
 CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &server)
 {
-    const QList<PlannedDatabase> planned = plannedDatabases(input.plan);
-    FoundDatabases found{server.schemas.keys(), {}, server.account};
-    found.mayCreate = [&server](const QString &name) { return mayCreate(server, name); };
-    found.hidesInaccessibleDatabases = true;
-    for (const PlannedDatabase &database : planned) {
+    const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);
+    ServerDatabases serverDatabases{server.schemas.keys(), {}, server.account};
+    serverDatabases.mayCreate = [&server](const QString &name) { return mayCreate(server, name); };
+    serverDatabases.hidesInaccessibleDatabases = true;
+    for (const PlannedDatabase &database : databasesInPlan) {
         if (const QString schema = server.findSchemaName(database.name); !schema.isEmpty()) {
-            found.names.append(database.name);
-            found.tableCounts.insert(database.name, server.tables.value(schema).size());
-        } else if (found.remedy.isEmpty() && !mayCreate(server, database.name)) {
-            found.remedy = Text::tr("Ask an administrator to run the SQL of das-setup databases, "
-                                    "and then: GRANT ALL PRIVILEGES ON %1 TO %2")
-                               .arg(grantTarget(database.name, server.grantMatching()),
-                                    quotedAccount(server.account));
+            serverDatabases.names.append(database.name);
+            serverDatabases.tableCounts.insert(database.name, server.tables.value(schema).size());
+        } else if (serverDatabases.fixHint.isEmpty() && !mayCreate(server, database.name)) {
+            serverDatabases.fixHint =
+                Text::tr("Ask an administrator to run the SQL of das-setup databases, "
+                         "and then: GRANT ALL PRIVILEGES ON %1 TO %2")
+                    .arg(grantOnClauseTarget(database.name, server.grantMatchRules()),
+                         quotedAccount(server.account));
         }
     }
-    const CheckResult verdict = checkDatabasesExist(input, found);
-    const QString collidingNames = server.ignoresCase() ? findCaseCollision(planned) : QString();
-    return collidingNames.isEmpty() ? verdict
-                                    : caseCollisionResult(server, collidingNames, verdict.facts);
+    const CheckResult existenceResult = checkDatabasesExist(input, serverDatabases);
+    const QString collidingNames =
+        server.ignoresCase() ? findCaseCollision(databasesInPlan) : QString();
+    return collidingNames.isEmpty()
+               ? existenceResult
+               : caseCollisionResult(server, collidingNames, existenceResult.facts);
 }
 
 CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
 {
     QStringList databases;
-    QStringList allMissing;
+    QStringList allMissingPrivileges;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        const QStringList missing = missingPrivileges(
-            server.grants, database.name, requiredTablePrivileges(), server.grantMatching());
-        if (missing.isEmpty())
+        const QStringList privilegesNotGranted = missingPrivileges(
+            server.grants, database.name, requiredTablePrivileges(), server.grantMatchRules());
+        if (privilegesNotGranted.isEmpty())
             continue;
         databases.append(database.name);
-        allMissing += missing;
+        allMissingPrivileges += privilegesNotGranted;
     }
-    allMissing.removeDuplicates();
+    allMissingPrivileges.removeDuplicates();
     QJsonObject facts{{u"account"_s, server.account},
-                      {u"missing"_s, QJsonArray::fromStringList(allMissing)},
+                      {u"missing"_s, QJsonArray::fromStringList(allMissingPrivileges)},
                       {u"databases"_s, QJsonArray::fromStringList(databases)}};
-    if (allMissing.isEmpty())
+    if (allMissingPrivileges.isEmpty())
         return {ProbeStatus::Passed,
                 Text::tr("%1 has all privileges on every database").arg(server.account),
                 {},
                 facts};
-    return {ProbeStatus::Failed,
-            Text::tr("%1 needs the privileges %2 on %3")
-                .arg(server.account, allMissing.join(u", "_s), abbreviatedList(databases)),
-            Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")
-                .arg(grantTarget(databases.first(), server.grantMatching()),
-                     quotedAccount(server.account)),
-            facts};
+    return {
+        ProbeStatus::Failed,
+        Text::tr("%1 needs the privileges %2 on %3")
+            .arg(server.account, allMissingPrivileges.join(u", "_s), abbreviatedList(databases)),
+        Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")
+            .arg(grantOnClauseTarget(databases.first(), server.grantMatchRules()),
+                 quotedAccount(server.account)),
+        facts};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &server)
 {
     // One connection is subtracted, because Threads_connected includes the connection of this test.
-    const qsizetype otherConnections =
+    const qsizetype otherClientConnectionCount =
         std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
-    const int pools = connectionPools(input.profile, input.plan);
-    const SpecificConnectionLimit userLimit{
-        server.account, server.maxUserConnections, pools, [](qsizetype limit) {
+    const int poolsPerNode = connectionPools(input.profile, input.plan);
+    const UserOrDatabaseConnectionLimit userLimit{
+        server.account, server.maxUserConnections, poolsPerNode, [](qsizetype limit) {
             return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(limit);
         }};
     return checkConnectionLimits(input, {server.number(u"max_connections"_s),
-                                         otherConnections,
-                                         pools,
+                                         otherClientConnectionCount,
+                                         poolsPerNode,
                                          {userLimit},
                                          Text::tr("Set max_connections to %1 in my.cnf")});
 }

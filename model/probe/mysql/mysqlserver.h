@@ -50,7 +50,7 @@ struct MySqlServer {
     /// Returns the value of a numeric server variable, or 0 for an unknown variable.
     int number(const QString &variable) const;
     bool ignoresCase() const { return number(u"lower_case_table_names"_s) != 0; }
-    GrantMatching grantMatching() const;
+    GrantMatchRules grantMatchRules() const;
     /// Returns the database name as the server spells it, which may differ in case from `name`.
     /// Returns an empty string if the user cannot see such a database.
     QString findSchemaName(const QString &name) const;

@@ -23,7 +23,7 @@ constexpr unsigned long kMaxPacketLength = 1024 * 1024;
 constexpr const char *kAllowedAuthPlugins =
     "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519";
 
-void initialiseLibrary()
+void initializeMySqlLibrary()
 {
     static std::once_flag initialisedFlag;
     std::call_once(initialisedFlag, [] { mysql_server_init(0, nullptr, nullptr); });
@@ -33,12 +33,12 @@ void initialiseLibrary()
 
 MySqlSession::MySqlSession(const ProbeRun &run) : m_run(run)
 {
-    initialiseLibrary();
+    initializeMySqlLibrary();
     m_mysql = mysql_init(nullptr);
     Q_CHECK_PTR(m_mysql);
-    const unsigned noLocalFiles = 0;
+    const unsigned localInfileDisabled = 0;
     mysql_options(m_mysql, MYSQL_OPT_NONBLOCK, nullptr);
-    mysql_options(m_mysql, MYSQL_OPT_LOCAL_INFILE, &noLocalFiles);
+    mysql_options(m_mysql, MYSQL_OPT_LOCAL_INFILE, &localInfileDisabled);
     mysql_options(m_mysql, MYSQL_OPT_MAX_ALLOWED_PACKET, &kMaxPacketLength);
     mysql_options(m_mysql, MYSQL_SET_CHARSET_NAME, "utf8mb4");
     mysql_options(m_mysql, MARIADB_OPT_RESTRICTED_AUTH, kAllowedAuthPlugins);
@@ -54,27 +54,29 @@ MySqlSession::~MySqlSession()
 
 int MySqlSession::waitForSocket(int events)
 {
-    const int descriptor = int(mysql_get_socket(m_mysql));
+    const int socketDescriptor = int(mysql_get_socket(m_mysql));
     const bool wantsRead = (events & MYSQL_WAIT_READ) != 0;
     const bool wantsWrite = (events & MYSQL_WAIT_WRITE) != 0;
-    pollfd pollRequest{descriptor, short((wantsRead ? POLLIN : 0) | (wantsWrite ? POLLOUT : 0)), 0};
-    if (m_run.waitUntil([&pollRequest](int ms) { return ::poll(&pollRequest, 1, ms) > 0; }))
+    pollfd pollRequest{socketDescriptor,
+                       short((wantsRead ? POLLIN : 0) | (wantsWrite ? POLLOUT : 0)), 0};
+    if (m_run.waitUntil(
+            [&pollRequest](int timeoutMs) { return ::poll(&pollRequest, 1, timeoutMs) > 0; }))
         return events & ~MYSQL_WAIT_TIMEOUT;
-    interrupt(descriptor);
+    interrupt(socketDescriptor);
     return MYSQL_WAIT_TIMEOUT;
 }
 
 /// Shuts the socket down, which makes a pending call of the client library return at once.
-void MySqlSession::interrupt(int descriptor)
+void MySqlSession::interrupt(int socketDescriptor)
 {
     m_isTimeUp = true;
-    ::shutdown(descriptor, SHUT_RDWR);
+    ::shutdown(socketDescriptor, SHUT_RDWR);
 }
 
-/// Returns true if the server's greeting does not offer TLS although an earlier connection did. The
-/// client library does not reliably enforce TLS itself. This function only peeks at the greeting,
-/// so the library can still read it.
-bool MySqlSession::isTlsWithdrawn()
+/// Returns true if the server offered TLS on an earlier connection but does not offer it on this
+/// one. This check is needed because the client library does not reliably enforce TLS. The server's
+/// greeting stays in the socket for the library to read.
+bool MySqlSession::isTlsNoLongerOffered()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
     waitForSocket(MYSQL_WAIT_READ);
@@ -97,8 +99,8 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
     const QByteArray address = credentials.address.toUtf8();
     const QByteArray user = credentials.user.toUtf8();
     const QByteArray password = credentials.password.toUtf8();
-    MYSQL *connected = nullptr;
-    int events = mysql_real_connect_start(&connected, m_mysql, address.constData(),
+    MYSQL *openConnection = nullptr;
+    int events = mysql_real_connect_start(&openConnection, m_mysql, address.constData(),
                                           user.constData(), password.constData(), nullptr,
                                           unsigned(credentials.port), nullptr, 0);
     // With TLS, even the non-blocking calls of the client library can block, so a watchdog must
@@ -107,17 +109,17 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
         m_watchdogSocket = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
         m_watchdog.emplace(m_run, [this] { interrupt(m_watchdogSocket); });
     }
-    bool isGreetingChecked = !credentials.useTls;
+    bool isTlsOfferVerified = !credentials.useTls;
     while (events != 0) {
         const int readyEvents = waitForSocket(events);
-        if (!isGreetingChecked && mysql_get_server_info(m_mysql) == nullptr)
-            m_isTlsWithdrawn = isTlsWithdrawn();
-        isGreetingChecked = true;
-        if (m_isTlsWithdrawn)
+        if (!isTlsOfferVerified && mysql_get_server_info(m_mysql) == nullptr)
+            m_isTlsNoLongerOffered = isTlsNoLongerOffered();
+        isTlsOfferVerified = true;
+        if (m_isTlsNoLongerOffered)
             ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
-        events = mysql_real_connect_cont(&connected, m_mysql, readyEvents);
+        events = mysql_real_connect_cont(&openConnection, m_mysql, readyEvents);
     }
-    return connected != nullptr;
+    return openConnection != nullptr;
 }
 
 std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
@@ -149,12 +151,13 @@ std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
         if (row != nullptr)
             rows.append(cells);
     } while (row != nullptr && size < kMaxResultBytes);
-    const bool isComplete = row == nullptr && mysql_errno(m_mysql) == 0;
+    const bool wereAllRowsRead = row == nullptr && mysql_errno(m_mysql) == 0;
     if (row != nullptr)
-        // The result is too large. The shutdown keeps the library from reading the remaining rows.
+        // If the result exceeds the size limit, the socket is shut down, so that
+        // mysql_free_result() does not download the remaining rows.
         ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
     mysql_free_result(result);
-    return isComplete ? std::optional(rows) : std::nullopt;
+    return wereAllRowsRead ? std::optional(rows) : std::nullopt;
 }
 
 QString MySqlSession::quoteString(const QString &text) const
@@ -173,12 +176,12 @@ bool MySqlSession::isTimeUp() const
 
 unsigned MySqlSession::errorCode() const
 {
-    return m_isTlsWithdrawn ? kTlsError : mysql_errno(m_mysql);
+    return m_isTlsNoLongerOffered ? kTlsError : mysql_errno(m_mysql);
 }
 
 QString MySqlSession::errorText() const
 {
-    if (m_isTlsWithdrawn)
+    if (m_isTlsNoLongerOffered)
         return Text::tr("the server no longer offers it");
     return m_run.redacted(QString::fromUtf8(mysql_error(m_mysql)));
 }

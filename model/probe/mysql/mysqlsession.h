@@ -58,14 +58,14 @@ public:
 
 private:
     int waitForSocket(int events);
-    void interrupt(int descriptor);
-    bool isTlsWithdrawn();
+    void interrupt(int socketDescriptor);
+    bool isTlsNoLongerOffered();
 
     const ProbeRun &m_run;
     st_mysql *m_mysql = nullptr;
     std::atomic<bool> m_isTimeUp = false;
     /// True if the server offered TLS on an earlier connection, but not on this one.
-    bool m_isTlsWithdrawn = false;
+    bool m_isTlsNoLongerOffered = false;
     /// A duplicate of the socket descriptor, with which the watchdog interrupts a blocked call. It
     /// stays valid when the client library closes its own descriptor.
     int m_watchdogSocket = -1;

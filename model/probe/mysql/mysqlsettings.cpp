@@ -22,49 +22,48 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &passe
 {
     if (issues.isEmpty())
         return {ProbeStatus::Passed, passedSummary, passedHint, facts};
-    CheckResult verdict{ProbeStatus::Warned, {}, {}, facts};
+    CheckResult combinedResult{ProbeStatus::Warned, {}, {}, facts};
     QStringList summaries;
     QStringList hints;
     for (const CheckResult &issue : issues) {
         if (issue.status == ProbeStatus::Failed)
-            verdict.status = ProbeStatus::Failed;
+            combinedResult.status = ProbeStatus::Failed;
         summaries.append(issue.summary);
         if (!hints.contains(issue.hint))
             hints.append(issue.hint);
     }
-    verdict.summary = summaries.join(u"; "_s);
-    verdict.hint = hints.join(u". "_s);
-    return verdict;
+    combinedResult.summary = summaries.join(u"; "_s);
+    combinedResult.hint = hints.join(u". "_s);
+    return combinedResult;
 }
 
-bool hasTable(const MySqlServer &server, const PlannedDatabase &database,
-              const QStringList &candidateNames)
+bool hasAnyOfTables(const MySqlServer &server, const PlannedDatabase &database,
+                    const QStringList &tableNames)
 {
     const QStringList tables = server.tables.value(server.findSchemaName(database.name));
-    return std::ranges::any_of(candidateNames, [&tables](const QString &name) {
+    return std::ranges::any_of(tableNames, [&tables](const QString &name) {
         return tables.contains(name, Qt::CaseInsensitive);
     });
 }
 
-/// Returns whether the database contains the WSO2 registry tables. The product's SQL script creates
-/// them before the user tables, so registry tables alone indicate an interrupted script.
+/// Returns whether the database contains the WSO2 registry tables, judging by the table REG_PATH.
 bool hasRegistryTables(const MySqlServer &server, const PlannedDatabase &database)
 {
-    return hasTable(server, database, {u"REG_PATH"_s});
+    return hasAnyOfTables(server, database, {u"REG_PATH"_s});
 }
 bool hasUserTables(const MySqlServer &server, const PlannedDatabase &database)
 {
-    return hasTable(server, database, {u"UM_USER"_s, u"UM_SYSTEM_USER"_s});
+    return hasAnyOfTables(server, database, {u"UM_USER"_s, u"UM_SYSTEM_USER"_s});
 }
 
 /// Returns whether the product's SQL script has already created its tables in the database.
-bool hasScriptTables(const MySqlServer &server, const PlannedDatabase &database)
+bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &database)
 {
     switch (database.tables) {
     case TableSource::ServerScript:
         return hasRegistryTables(server, database) && hasUserTables(server, database);
     case TableSource::MetricsScript:
-        return hasTable(server, database, {u"METRIC_GAUGE"_s});
+        return hasAnyOfTables(server, database, {u"METRIC_GAUGE"_s});
     case TableSource::Product:
     case TableSource::SparkScripts:
     case TableSource::Manual:
@@ -87,8 +86,8 @@ bool refusesZeroDates(const MySqlServer &server)
     return server.variables.value(u"sql_mode"_s).contains("NO_ZERO_DATE"_L1);
 }
 
-/// The length in characters of the longest index key of the table AN_FS_PATH in DAS 3.0.0
-/// (facts: databases, character sets).
+/// The length in characters of the longest index key in AN_FS_PATH, the table in which DAS 3.0.0
+/// stores file paths (facts: databases, character sets).
 constexpr int kFilePathIndexKeyLength = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
@@ -99,8 +98,8 @@ bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &d
            database.name == input.plan.databases.eventStore.name;
 }
 
-/// Returns whether the database gets tables with ten VARCHAR(4000) columns. Such rows only fit into
-/// the 65535-byte row limit of InnoDB and MyISAM with a single-byte character set.
+/// Returns whether the product will create tables with ten VARCHAR(4000) columns in the database.
+/// With a multi-byte character set, such a row exceeds MySQL's limit of 65535 bytes.
 bool hasWideRowTables(const ProbeInput &input, const PlannedDatabase &database)
 {
     return hasWideRecords(profileOrEmpty(input)) && database.tables == TableSource::Product;
@@ -114,7 +113,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
     const QString name = server.findSchemaName(database.name);
     const QString characterSet = server.schemas.value(name).characterSet;
     const int bytesPerCharacter = server.bytesPerCharacter.value(characterSet, 1);
-    if (bytesPerCharacter <= 1 || hasScriptTables(server, database))
+    if (bytesPerCharacter <= 1 || hasTablesFromSqlScript(server, database))
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
@@ -135,8 +134,9 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return sizeLimitFailure(u"1071"_s);
     if (database.tables != TableSource::ServerScript)
         return {};
-    // A server with the 767-byte key limit cannot create the indexes. The exception is MySQL 5.5
-    // with utf8, which shortens long index keys automatically.
+    // If the server limits index keys to 767 bytes, the product's indexes are too long in a
+    // multi-byte character set. Only MySQL 5.5 with utf8 still works, because it shortens the keys
+    // automatically.
     if (!server.supportsLongKeys() &&
         (bytesPerCharacter > 3 || server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6)))
         return sizeLimitFailure(server.variables.contains(u"innodb_large_prefix"_s) &&
@@ -153,9 +153,9 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
 
 QList<CheckResult> findReplicationIssues(const ProbeInput &input, const MySqlServer &server)
 {
-    const QString provider = server.variables.value(u"wsrep_provider"_s);
+    const QString galeraProvider = server.variables.value(u"wsrep_provider"_s);
     const bool isGalera =
-        server.isOn(u"wsrep_on"_s) && !provider.isEmpty() && provider != "none"_L1;
+        server.isOn(u"wsrep_on"_s) && !galeraProvider.isEmpty() && galeraProvider != "none"_L1;
     const bool isGroupReplication =
         !server.variables.value(u"group_replication_group_name"_s).isEmpty();
     QList<CheckResult> issues;
@@ -202,12 +202,12 @@ bool canWriteWhenReadOnly(const MySqlServer &server)
 
 QList<CheckResult> findReadOnlyIssues(const MySqlServer &server)
 {
-    const bool isReadOnlyForAll =
+    const bool isReadOnlyEvenForAdmins =
         server.isOn(u"super_read_only"_s) || server.isOn(u"innodb_read_only"_s);
-    if (!isReadOnlyForAll && !server.isOn(u"read_only"_s))
+    if (!isReadOnlyEvenForAdmins && !server.isOn(u"read_only"_s))
         return {};
-    return {{isReadOnlyForAll || !canWriteWhenReadOnly(server) ? ProbeStatus::Failed
-                                                               : ProbeStatus::Warned,
+    return {{isReadOnlyEvenForAdmins || !canWriteWhenReadOnly(server) ? ProbeStatus::Failed
+                                                                      : ProbeStatus::Warned,
              Text::tr("The server is read-only"),
              Text::tr("Enter the primary server, not a replica, or turn off read_only")}};
 }
@@ -217,13 +217,13 @@ QList<CheckResult> findReadOnlyIssues(const MySqlServer &server)
 QList<CheckResult> findClockIssues(const MySqlServer &server)
 {
     constexpr qint64 kMaxClockSkewSeconds = 30;
-    const qint64 seconds = std::abs(server.clockAheadSeconds);
-    if (seconds <= kMaxClockSkewSeconds)
+    const qint64 clockSkewSeconds = std::abs(server.clockAheadSeconds);
+    if (clockSkewSeconds <= kMaxClockSkewSeconds)
         return {};
     const QString summary = server.clockAheadSeconds > 0
                                 ? Text::tr("The server's clock is %1 ahead of this computer's")
                                 : Text::tr("The server's clock is %1 behind this computer's");
-    return {{ProbeStatus::Warned, summary.arg(secondsText(std::chrono::seconds(seconds))),
+    return {{ProbeStatus::Warned, summary.arg(secondsText(std::chrono::seconds(clockSkewSeconds))),
              Text::tr("Synchronize the clocks of all hosts (NTP)")}};
 }
 
@@ -241,9 +241,9 @@ QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
              Text::tr("Drop %1 and create it again before you run its script").arg(database.name)}};
 }
 
-/// Returns the warning for a server whose sql_mode rejects the zero dates in dbscripts/mysql.sql.
-/// The hint tells the user to run `script` by hand, and to relax sql_mode if the product has no
-/// script for MySQL 5.7 (facts: databases, mysql scripts).
+/// Returns the warning that the server's sql_mode rejects the date 0000-00-00, which
+/// dbscripts/mysql.sql uses. The hint asks the user to run `script` manually
+/// (facts: databases, mysql scripts).
 CheckResult zeroDateIssue(const QString &script)
 {
     const QString summary = Text::tr(
@@ -310,28 +310,28 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server)
 {
     const ProductProfile &profile = profileOrEmpty(input);
-    const bool isStrict = refusesZeroDates(server);
+    const bool isStrictSqlMode = refusesZeroDates(server);
     // The product's SQL script for MySQL 5.7 is not used on MySQL 5.5, which rejects tables with
     // several columns that default to the current time.
-    const bool usesStrictScript =
-        isStrict && (server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6));
+    const bool usesStrictModeScript =
+        isStrictSqlMode && (server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6));
     QList<CheckResult> issues = findReadOnlyIssues(server);
     QJsonObject tables;
-    QStringList scripts;
+    QStringList scriptsToRun;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        const QString script =
-            tableScript(*input.plan.connection().type, profile, database.tables, usesStrictScript);
-        const bool tablesExist = hasScriptTables(server, database);
+        const QString script = tableScript(*input.plan.connection().type, profile, database.tables,
+                                           usesStrictModeScript);
+        const bool tablesExist = hasTablesFromSqlScript(server, database);
         tables.insert(database.name, tablesExist        ? u"there"_s
                                      : script.isEmpty() ? u"server"_s
                                                         : script);
-        if (!tablesExist && !script.isEmpty() && !scripts.contains(script))
-            scripts.append(script);
+        if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
+            scriptsToRun.append(script);
         issues += findIncompleteTableIssues(server, database);
     }
     const QString tableScriptPath = tableScript(*input.plan.connection().type, profile,
-                                                TableSource::ServerScript, usesStrictScript);
-    if (isStrict && scripts.contains(tableScriptPath))
+                                                TableSource::ServerScript, usesStrictModeScript);
+    if (isStrictSqlMode && scriptsToRun.contains(tableScriptPath))
         issues.append(zeroDateIssue(tableScriptPath));
     issues.append(findReplicationIssues(input, server));
     issues.append(findClockIssues(server));
@@ -343,8 +343,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         {u"tables"_s, tables}};
     return combineIssues(
         issues, Text::tr("The server settings are correct"),
-        scripts.isEmpty() ? QString()
-                          : Text::tr("%1 or -Dsetup creates the tables").arg(scripts.join(u", "_s)),
+        scriptsToRun.isEmpty()
+            ? QString()
+            : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),
         facts);
 }
 

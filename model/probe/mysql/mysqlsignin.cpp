@@ -17,12 +17,12 @@ constexpr qsizetype kPacketHeaderSize = 4;
 tl::unexpected<ProbeFault> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
                                               QByteArray bytes, const ProbeRun &run)
 {
-    constexpr qsizetype kSampleBytes = 40;
+    constexpr qsizetype kResponseExcerptBytes = 40;
     if (bytes.size() <= kPacketHeaderSize)
-        bytes += socket.readUntil("\n", kSampleBytes);
+        bytes += socket.readUntil("\n", kResponseExcerptBytes);
     return tl::unexpected(
         ProbeFault{Text::tr("%1 is not a MySQL server: %2")
-                       .arg(databaseTarget(mysql), describeUnexpectedResponse(bytes, run)),
+                       .arg(databaseHostAndPort(mysql), describeUnexpectedResponse(bytes, run)),
                    Text::tr("Check the port; MySQL's is 3306 by default")});
 }
 
@@ -134,7 +134,7 @@ ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConne
     if (greeting->refusalCode != 0)
         return tl::unexpected(mySqlFault(greeting->refusalCode,
                                          run.redacted(greeting->refusalReason),
-                                         {mysql.user, databaseTarget(mysql)}));
+                                         {mysql.user, databaseHostAndPort(mysql)}));
     return MySqlHandshake{*greeting, socket.address()};
 }
 
@@ -148,7 +148,7 @@ MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake 
 ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    const SignInContext signInContext{mysql.user, databaseTarget(mysql),
+    const SignInContext signInContext{mysql.user, databaseHostAndPort(mysql),
                                       !connectionPassword(input).isEmpty()};
     if (run.isCancelled())
         return {Text::tr("Stopped")};

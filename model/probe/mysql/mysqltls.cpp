@@ -7,25 +7,26 @@ namespace das {
 
 TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5)
 {
-    const auto hasValue = [&urlOptions](const QString &name, const QString &value) {
+    const auto urlParameterEquals = [&urlOptions](const QString &name, const QString &value) {
         return urlOption(urlOptions, name).compare(value, Qt::CaseInsensitive) == 0;
     };
-    const QString mode = urlOption(urlOptions, u"sslMode"_s).toUpper();
+    const QString sslMode = urlOption(urlOptions, u"sslMode"_s).toUpper();
     // The sslMode parameter of Connector/J 8 takes precedence over the older TLS parameters.
-    if (!mode.isEmpty())
-        return {mode == "DISABLED"_L1    ? TlsMode::Use::Never
-                : mode == "PREFERRED"_L1 ? TlsMode::Use::IfOffered
-                                         : TlsMode::Use::Always,
-                true, mode.startsWith("VERIFY"_L1)};
-    const QString useSsl = urlOption(urlOptions, u"useSSL"_s);
-    if (hasValue(u"useSSL"_s, u"false"_s))
+    if (!sslMode.isEmpty())
+        return {sslMode == "DISABLED"_L1    ? TlsMode::Use::Never
+                : sslMode == "PREFERRED"_L1 ? TlsMode::Use::IfOffered
+                                            : TlsMode::Use::Always,
+                true, sslMode.startsWith("VERIFY"_L1)};
+    const QString useSslValue = urlOption(urlOptions, u"useSSL"_s);
+    if (urlParameterEquals(u"useSSL"_s, u"false"_s))
         return {TlsMode::Use::Never, true, false};
-    const bool isRequired = hasValue(u"requireSSL"_s, u"true"_s);
-    const bool isVerificationOff = hasValue(u"verifyServerCertificate"_s, u"false"_s);
-    const bool verifiesCertificate = hasValue(u"verifyServerCertificate"_s, u"true"_s) ||
-                                     (isConnectorJ5 && !useSsl.isEmpty() && !isVerificationOff);
-    return {isRequired ? TlsMode::Use::Always : TlsMode::Use::IfOffered,
-            !useSsl.isEmpty() || isRequired, verifiesCertificate};
+    const bool isTlsRequired = urlParameterEquals(u"requireSSL"_s, u"true"_s);
+    const bool isCertificateCheckOff = urlParameterEquals(u"verifyServerCertificate"_s, u"false"_s);
+    const bool verifiesCertificate =
+        urlParameterEquals(u"verifyServerCertificate"_s, u"true"_s) ||
+        (isConnectorJ5 && !useSslValue.isEmpty() && !isCertificateCheckOff);
+    return {isTlsRequired ? TlsMode::Use::Always : TlsMode::Use::IfOffered,
+            !useSslValue.isEmpty() || isTlsRequired, verifiesCertificate};
 }
 
 bool usesConnectorJ5(const DatabaseConnection &mysql)

@@ -4,14 +4,16 @@
 
 namespace das {
 
-/// Creates the missing databases of the plan and appends their names to `created`. Each database is
-/// owned by the user of its datasource. Fails if the connection, the sign-in or a statement fails.
-Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QStringList &created);
+/// Creates the missing databases of the plan and appends their names to `createdDatabases`. Each
+/// database is owned by the user of its datasource. Fails if the connection, the sign-in or a
+/// statement fails.
+Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
+                                 QStringList &createdDatabases);
 
 /// Implements DatabaseClient::createTables for PostgreSQL. Also fails if the user has no schema in
 /// which tables may be created.
 Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
                                   const PlannedDatasource &datasource,
-                                  const TableStatements &statements);
+                                  const TableStatementsProvider &statements);
 
 } // namespace das

@@ -20,33 +20,34 @@ constexpr qsizetype kMaxInspectedDatasources = 50;
 bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
                      const PostgresHandshakeResult &handshake)
 {
-    const PostgresHandshake &handshakeSoFar = handshake ? *handshake : handshake.error().handshake;
-    if (!handshake && handshake.error().check == kServerCheck) {
-        run.failAndSkipRemaining(kServerCheck, handshake.error().fault,
+    const PostgresHandshake &partialHandshake =
+        handshake ? *handshake : handshake.error().handshake;
+    if (!handshake && handshake.error().check == kServerCheckId) {
+        run.failAndSkipRemaining(kServerCheckId, handshake.error().fault,
                                  Text::tr("Requires the server"));
         return false;
     }
-    run.report(kServerCheck, ProbeStatus::Passed,
-               Text::tr("%1 responds: %2").arg(databaseTarget(server), server.type->title), {},
+    run.report(kServerCheckId, ProbeStatus::Passed,
+               Text::tr("%1 responds: %2").arg(databaseHostAndPort(server), server.type->title), {},
                {{u"product"_s, server.type->title}});
-    if (!handshake && handshake.error().check == kTlsCheck) {
-        run.failAndSkipRemaining(kTlsCheck, handshake.error().fault,
+    if (!handshake && handshake.error().check == kTlsCheckId) {
+        run.failAndSkipRemaining(kTlsCheckId, handshake.error().fault,
                                  Text::tr("Requires the encryption"));
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
-    const QJsonObject facts{{u"offered"_s, handshakeSoFar.offersTls},
-                            {u"used"_s, !handshakeSoFar.tlsVersion.isEmpty()},
-                            {u"version"_s, handshakeSoFar.tlsVersion}};
+    const QJsonObject facts{{u"offered"_s, partialHandshake.offersTls},
+                            {u"used"_s, !partialHandshake.tlsVersion.isEmpty()},
+                            {u"version"_s, partialHandshake.tlsVersion}};
     if (tlsMode.use == TlsMode::Use::Never)
-        run.report(kTlsCheck, ProbeStatus::Passed,
+        run.report(kTlsCheckId, ProbeStatus::Passed,
                    Text::tr("The URL parameters turn off encryption"), {}, facts);
-    else if (handshakeSoFar.tlsVersion.isEmpty())
-        run.report(kTlsCheck, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
-                   facts);
+    else if (partialHandshake.tlsVersion.isEmpty())
+        run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
+                   {}, facts);
     else
         reportEncrypted(
-            run, tlsMode, handshakeSoFar.tlsVersion,
+            run, tlsMode, partialHandshake.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
             facts);
@@ -55,7 +56,7 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
 
 /// The sign-in attempts to make on one PostgreSQL server, and the errors of the users who cannot
 /// sign in.
-struct UserSignIns {
+struct SignInAttempts {
     /// One session for each user whose password may safely be sent to the server.
     QList<SqlSession> sessions;
     /// One error for each user who cannot sign in.
@@ -64,64 +65,65 @@ struct UserSignIns {
 };
 
 /// Asks the server which authentication method each database user must use, and records the methods
-/// in `combinedHandshake`. `firstHandshake` already contains the response for the main user.
-UserSignIns collectUserSignIns(ProbeRun &run, const ProbeInput &input,
-                               const PostgresHandshakeResult &firstHandshake,
-                               const QList<PlannedDatasource> &datasources,
-                               PostgresHandshake &combinedHandshake)
+/// in `allUsersHandshake`. `mainUserHandshake` already contains the response for the main user.
+SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
+                                     const PostgresHandshakeResult &mainUserHandshake,
+                                     const QList<PlannedDatasource> &datasources,
+                                     PostgresHandshake &allUsersHandshake)
 {
-    UserSignIns signIns;
+    SignInAttempts signInAttempts;
     QStringList seenUsers;
-    const auto addUser = [&](const PostgresHandshakeResult &handshake, const QString &user,
-                             const QString &password) {
+    const auto addSignInAttempt = [&](const PostgresHandshakeResult &handshake, const QString &user,
+                                      const QString &password) {
         seenUsers.append(user);
         if (!handshake)
-            return signIns.failures.append(handshake.error().fault);
-        signIns.sessions.append(
+            return signInAttempts.failures.append(handshake.error().fault);
+        signInAttempts.sessions.append(
             {handshake->database, user, password, serverInfoQueries(datasources)});
-        combinedHandshake.authMethods.insert(handshake->authMethods);
-        signIns.needsScram =
-            signIns.needsScram || handshake->greeting.authMethod == PostgresAuthMethod::Scram;
+        allUsersHandshake.authMethodByUser.insert(handshake->authMethodByUser);
+        signInAttempts.needsScram = signInAttempts.needsScram ||
+                                    handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
-    addUser(firstHandshake, input.plan.connection().user, connectionPassword(input));
+    addSignInAttempt(mainUserHandshake, input.plan.connection().user, connectionPassword(input));
     for (const PlannedDatasource &datasource : datasources) {
         if (!seenUsers.contains(datasource.user))
-            addUser(
+            addSignInAttempt(
                 readPostgresGreeting(run, input.plan.connection(), datasources, datasource.user),
                 datasource.user, datasource.password);
     }
-    return signIns;
+    return signInAttempts;
 }
 
 /// Signs in as each user and reports the sign-in check. Returns false if no user could sign in.
 bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
-            UserSignIns &signIns, PostgresServer &server)
+            SignInAttempts &signInAttempts, PostgresServer &server)
 {
     const DatabaseConnection &connection = input.plan.connection();
-    const auto reply = runPostgresSessions(run, connection, handshake, signIns.sessions);
+    const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
     if (!reply || !reply->hasDriver) {
         run.report(
-            kSignInCheck, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+            kSignInCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
             reply ? Text::tr("Install the package %1, and test again").arg(kPostgresDriverPackage)
                   : reply.error().text());
         return false;
     }
-    for (qsizetype i = 0; i < signIns.sessions.size(); ++i) {
-        const SqlSession &session = signIns.sessions[i];
+    for (qsizetype i = 0; i < signInAttempts.sessions.size(); ++i) {
+        const SqlSession &session = signInAttempts.sessions[i];
         if (const auto fault =
                 postgresSessionFault(run, connection, session, reply->sessionResults[i]))
-            signIns.failures.append(*fault);
+            signInAttempts.failures.append(*fault);
         else
             parseServerInfo(server, session.user, reply->sessionResults[i]);
     }
-    const QStringList users = server.users.keys();
-    const ProbeFault fault =
-        signIns.failures.value(0, {Text::tr("%1 signed in").arg(abbreviatedList(users)), {}});
-    run.report(kSignInCheck, signIns.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+    const QStringList signedInUsers = server.users.keys();
+    const ProbeFault fault = signInAttempts.failures.value(
+        0, {Text::tr("%1 signed in").arg(abbreviatedList(signedInUsers)), {}});
+    run.report(kSignInCheckId,
+               signInAttempts.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                fault.summary, fault.hint,
                {{u"version"_s, run.redacted(server.version)},
-                {u"accounts"_s, QJsonArray::fromStringList(users)}});
-    return !users.isEmpty();
+                {u"accounts"_s, QJsonArray::fromStringList(signedInUsers)}});
+    return !signedInUsers.isEmpty();
 }
 
 /// Reads the schema and the privileges of each datasource, signed in as the datasource's user.
@@ -145,11 +147,11 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
         return;
     const auto reply = runPostgresSessions(run, input.plan.connection(), handshake, sessions);
     for (qsizetype i = 0; i < inspectedDatasources.size(); ++i) {
-        const SqlSessionResult outcome =
+        const SqlSessionResult sessionResult =
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
-        inspectedDatasources[i]->schemaState = parseSchemaInfo(outcome);
+        inspectedDatasources[i]->schemaState = parseSchemaInfo(sessionResult);
         inspectedDatasources[i]->fault =
-            postgresSessionFault(run, input.plan.connection(), sessions[i], outcome)
+            postgresSessionFault(run, input.plan.connection(), sessions[i], sessionResult)
                 .value_or(ProbeFault());
     }
 }
@@ -161,42 +163,44 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     const QList<PlannedDatasource> datasources = plannedDatasources(input);
     for (const PlannedDatasource &datasource : datasources)
         server.datasources.append({datasource});
-    const PostgresHandshakeResult firstHandshake =
+    const PostgresHandshakeResult mainUserHandshake =
         readPostgresGreeting(run, connection, datasources, connection.user);
-    if (!reportHandshake(run, connection, firstHandshake))
+    if (!reportHandshake(run, connection, mainUserHandshake))
         return;
     PostgresHandshake handshake =
-        firstHandshake ? *firstHandshake : firstHandshake.error().handshake;
-    UserSignIns signIns = collectUserSignIns(run, input, firstHandshake, datasources, handshake);
-    QStringList missing;
-    if (signIn(run, input, handshake, signIns, server)) {
+        mainUserHandshake ? *mainUserHandshake : mainUserHandshake.error().handshake;
+    SignInAttempts signInAttempts =
+        prepareSignInAttempts(run, input, mainUserHandshake, datasources, handshake);
+    QStringList missingDatabaseNames;
+    if (signIn(run, input, handshake, signInAttempts, server)) {
         inspectDatasources(run, input, handshake, server);
-        const CheckResult databases = checkDatabasesExist(input, server);
-        missing = databases.facts[u"missing"_s].toVariant().toStringList();
-        reportResult(run, u"databases"_s, databases);
+        const CheckResult databasesResult = checkDatabasesExist(input, server);
+        missingDatabaseNames = databasesResult.facts[u"missing"_s].toVariant().toStringList();
+        reportResult(run, u"databases"_s, databasesResult);
         reportResult(run, u"rights"_s, checkPrivileges(server));
         reportResult(run, u"encoding"_s, checkCharacterSets(server));
         reportResult(run, u"settings"_s, checkServerSettings(input, server));
         reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
     }
-    if (signIns.failures.isEmpty()) {
-        CheckResult driver = checkJdbcDriver(input, signIns.needsScram);
-        if (driver.status != ProbeStatus::Failed) {
-            // The local relay, which protects the password from an authentication downgrade, is
-            // only used without TLS. With TLS, the JDBC driver connects to the server directly.
+    if (signInAttempts.failures.isEmpty()) {
+        CheckResult driverResult = checkJdbcDriver(input, signInAttempts.needsScram);
+        if (driverResult.status != ProbeStatus::Failed) {
+            // Without TLS, the JDBC driver connects through a local TCP relay that keeps the server
+            // from requesting the password with a weaker method. With TLS, the driver connects
+            // directly.
             const std::unique_ptr<Relay> relay = handshake.tlsVersion.isEmpty()
                                                      ? postgresRelay(handshake, connection.port)
                                                      : nullptr;
             const auto jdbcResult =
-                testWithJdbcDriver(run, input, missing, relay ? relay->port() : 0);
-            // The other checks have already reached the server, so a timeout caused by a slow start
-            // of Java is not reported as a failure.
+                testWithJdbcDriver(run, input, missingDatabaseNames, relay ? relay->port() : 0);
+            // The result of the JDBC test is discarded if time ran out. The earlier checks have
+            // reached the server, so the likely cause is a slow start of Java.
             if (jdbcResult && run.remainingMs() > 0)
-                driver = *jdbcResult;
+                driverResult = *jdbcResult;
         }
-        reportResult(run, u"driver"_s, driver);
+        reportResult(run, u"driver"_s, driverResult);
     }
-    run.skipRest(Text::tr("Requires the sign-in"));
+    run.skipRemainingChecks(Text::tr("Requires the sign-in"));
 }
 
 } // namespace

@@ -16,10 +16,10 @@ QString postgresLiteral(const QString &text)
 
 QString postgresLiteralList(const QStringList &texts)
 {
-    QStringList quoted;
+    QStringList quotedLiterals;
     for (const QString &text : texts)
-        quoted.append(postgresLiteral(text));
-    return quoted.join(u',');
+        quotedLiterals.append(postgresLiteral(text));
+    return quotedLiterals.join(u',');
 }
 
 /// Returns the server's message from a libpq error text, without the prefix that libpq adds.
@@ -33,7 +33,7 @@ QString extractServerMessage(const QString &error)
     return message.trimmed().section(u'\n', 0, 0);
 }
 
-bool isTrue(const QString &cell)
+bool isSqlTrue(const QString &cell)
 {
     return cell == "true"_L1;
 }
@@ -52,58 +52,60 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
 std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
                                                const DatabaseConnection &server,
                                                const SqlSession &session,
-                                               const SqlSessionResult &outcome)
+                                               const SqlSessionResult &sessionResult)
 {
-    if (!outcome.error.isEmpty())
-        return postgresFault(run.redacted(extractServerMessage(outcome.error)), outcome.code,
-                             {session.user, databaseTarget(server)});
-    if (outcome.results.size() == session.statements.size())
+    if (!sessionResult.error.isEmpty())
+        return postgresFault(run.redacted(extractServerMessage(sessionResult.error)),
+                             sessionResult.code, {session.user, databaseHostAndPort(server)});
+    if (sessionResult.results.size() == session.statements.size())
         return std::nullopt;
     if (run.isCancelled())
         return ProbeFault{Text::tr("Stopped")};
-    return ProbeFault{Text::tr("%1 did not finish the sign-in of %2 within %3")
-                          .arg(databaseTarget(server), session.user, secondsText(run.budget())),
-                      Text::tr("Check the load of the server, and proxies or firewalls on the "
-                               "way. Or allow more time for the test")};
+    return ProbeFault{
+        Text::tr("%1 did not finish the sign-in of %2 within %3")
+            .arg(databaseHostAndPort(server), session.user, secondsText(run.budget())),
+        Text::tr("Check the load of the server, and proxies or firewalls on the "
+                 "way. Or allow more time for the test")};
 }
 
 QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources)
 {
-    QStringList names;
-    QStringList lowerNames;
+    QStringList databaseNames;
+    QStringList lowerCaseDatabaseNames;
     for (const PlannedDatasource &datasource : datasources) {
-        names.append(datasource.database);
-        lowerNames.append(datasource.database.toLower());
+        databaseNames.append(datasource.database);
+        lowerCaseDatabaseNames.append(datasource.database.toLower());
     }
     // An empty name is appended so that the SQL list is never empty, because "IN ()" is a syntax
     // error.
-    names.append(QString());
-    return {
-        u"SELECT current_setting('server_version'), current_setting('server_version_num'), "
-        "NOT pg_is_in_recovery() AND current_setting('default_transaction_read_only') = 'off', "
-        "CAST(current_setting('max_connections') AS int) - "
-        "CAST(current_setting('superuser_reserved_connections') AS int), "
-        "(SELECT sum(numbackends) FROM pg_stat_database)"_s,
-        u"SELECT CASE WHEN rolsuper THEN -1 ELSE rolconnlimit END, rolcreatedb OR rolsuper "
-        "FROM pg_roles WHERE rolname = current_user"_s,
-        u"SELECT datname, pg_get_userbyid(datdba), pg_encoding_to_char(encoding), datconnlimit "
-        "FROM pg_database WHERE datname IN (%1) OR lower(datname) IN (%2)"_s.arg(
-            postgresLiteralList(names), postgresLiteralList(lowerNames + QStringList(QString())))};
+    databaseNames.append(QString());
+    return {u"SELECT current_setting('server_version'), current_setting('server_version_num'), "
+            "NOT pg_is_in_recovery() AND current_setting('default_transaction_read_only') = 'off', "
+            "CAST(current_setting('max_connections') AS int) - "
+            "CAST(current_setting('superuser_reserved_connections') AS int), "
+            "(SELECT sum(numbackends) FROM pg_stat_database)"_s,
+            u"SELECT CASE WHEN rolsuper THEN -1 ELSE rolconnlimit END, rolcreatedb OR rolsuper "
+            "FROM pg_roles WHERE rolname = current_user"_s,
+            u"SELECT datname, pg_get_userbyid(datdba), pg_encoding_to_char(encoding), datconnlimit "
+            "FROM pg_database WHERE datname IN (%1) OR lower(datname) IN (%2)"_s.arg(
+                postgresLiteralList(databaseNames),
+                postgresLiteralList(lowerCaseDatabaseNames + QStringList(QString())))};
 }
 
-void parseServerInfo(PostgresServer &server, const QString &user, const SqlSessionResult &outcome)
+void parseServerInfo(PostgresServer &server, const QString &user,
+                     const SqlSessionResult &sessionResult)
 {
-    const QStringList settings = outcome.results.value(0).value(0);
-    const QStringList role = outcome.results.value(1).value(0);
-    server.version = settings.value(0).section(u' ', 0, 0);
-    server.versionNumber = settings.value(1).toInt();
-    server.isWritable = isTrue(settings.value(2));
-    server.maxConnections = settings.value(3).toInt();
+    const QStringList settingsRow = sessionResult.results.value(0).value(0);
+    const QStringList roleRow = sessionResult.results.value(1).value(0);
+    server.version = settingsRow.value(0).section(u' ', 0, 0);
+    server.versionNumber = settingsRow.value(1).toInt();
+    server.isWritable = isSqlTrue(settingsRow.value(2));
+    server.maxConnections = settingsRow.value(3).toInt();
     // One connection is subtracted, because the server's count includes the connection of this
     // test.
-    server.otherConnections = settings.value(4).toInt() - 1;
-    server.users.insert(user, {role.value(0).toInt(), isTrue(role.value(1))});
-    for (const QStringList &row : outcome.results.value(2))
+    server.otherClientConnectionCount = settingsRow.value(4).toInt() - 1;
+    server.users.insert(user, {roleRow.value(0).toInt(), isSqlTrue(roleRow.value(1))});
+    for (const QStringList &row : sessionResult.results.value(2))
         server.databases.insert(row.value(0), {row.value(1), row.value(2), row.value(3).toInt()});
 }
 
@@ -127,12 +129,12 @@ QString schemaInfoQuery(const PlannedDatasource &datasource)
            u" AS name) s LEFT JOIN pg_namespace n ON n.nspname = s.name"_s;
 }
 
-std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &outcome)
+std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &sessionResult)
 {
-    if (outcome.results.value(0).isEmpty())
+    if (sessionResult.results.value(0).isEmpty())
         return std::nullopt;
-    const QStringList row = outcome.results[0].first();
-    return PostgresSchema{row.value(0), isTrue(row.value(1)), isTrue(row.value(2)),
+    const QStringList row = sessionResult.results[0].first();
+    return PostgresSchema{row.value(0), isSqlTrue(row.value(1)), isSqlTrue(row.value(2)),
                           row.value(3).toInt(), row.value(4).toInt()};
 }
 

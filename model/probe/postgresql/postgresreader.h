@@ -21,17 +21,18 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
 std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
                                                const DatabaseConnection &server,
                                                const SqlSession &session,
-                                               const SqlSessionResult &outcome);
+                                               const SqlSessionResult &sessionResult);
 
 /// Returns the queries for the server settings, the current user and the databases of
 /// `datasources`.
 QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources);
 /// Stores the results of serverInfoQueries(), which were run as `user`, in `server`.
-void parseServerInfo(PostgresServer &server, const QString &user, const SqlSessionResult &outcome);
+void parseServerInfo(PostgresServer &server, const QString &user,
+                     const SqlSessionResult &sessionResult);
 
 /// Returns the query for the schema of a datasource and the current user's privileges in it.
 QString schemaInfoQuery(const PlannedDatasource &datasource);
 /// Parses the result of schemaInfoQuery(). Returns std::nullopt if there is no result row.
-std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &outcome);
+std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &sessionResult);
 
 } // namespace das

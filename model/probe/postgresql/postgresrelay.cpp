@@ -16,10 +16,10 @@ constexpr qsizetype kMaxRelayedPacketLength = 16 * 1024;
 constexpr int kAuthOkCode = int(PostgresAuthMethod::NoPassword);
 constexpr int kAuthScramCode = int(PostgresAuthMethod::Scram);
 
-bool isPasswordRequest(int code)
+bool isPasswordRequest(int authCode)
 {
-    return code == int(PostgresAuthMethod::ClearText) || code == int(PostgresAuthMethod::Md5) ||
-           code == kAuthScramCode;
+    return authCode == int(PostgresAuthMethod::ClearText) ||
+           authCode == int(PostgresAuthMethod::Md5) || authCode == kAuthScramCode;
 }
 
 int readInt32(const QByteArray &bytes, qsizetype offset)
@@ -47,46 +47,47 @@ void refuseClient(QTcpSocket *client)
 }
 
 /// Connects one relay client to the PostgreSQL server, and filters the server's messages with a
-/// PostgresGuard.
-class GuardedConnection : public QObject {
+/// PostgresAuthDowngradeGuard.
+class AuthGuardedConnection : public QObject {
 public:
-    GuardedConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
+    AuthGuardedConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
         : QObject(client),
-          m_client(client),
+          m_clientSocket(client),
           m_handshake(std::move(handshake))
     {
-        prepareForForwarding(m_server);
-        m_server.setPeerVerifyMode(QSslSocket::VerifyNone);
-        connect(&m_server, &QAbstractSocket::errorOccurred, client,
+        prepareForForwarding(m_serverSocket);
+        m_serverSocket.setPeerVerifyMode(QSslSocket::VerifyNone);
+        connect(&m_serverSocket, &QAbstractSocket::errorOccurred, client,
                 [client] { client->disconnectFromHost(); });
         if (m_handshake.tlsVersion.isEmpty()) {
-            connect(&m_server, &QSslSocket::connected, this,
-                    &GuardedConnection::waitForStartupPacket);
+            connect(&m_serverSocket, &QSslSocket::connected, this,
+                    &AuthGuardedConnection::waitForStartupPacket);
         } else {
-            connect(&m_server, &QSslSocket::connected, this,
-                    [this] { m_server.write(tlsRequest()); });
-            connect(&m_server, &QSslSocket::readyRead, this, &GuardedConnection::startTls,
+            connect(&m_serverSocket, &QSslSocket::connected, this,
+                    [this] { m_serverSocket.write(postgresTlsRequest()); });
+            connect(&m_serverSocket, &QSslSocket::readyRead, this, &AuthGuardedConnection::startTls,
                     Qt::SingleShotConnection);
-            connect(&m_server, &QSslSocket::encrypted, this,
-                    &GuardedConnection::waitForStartupPacket);
+            connect(&m_serverSocket, &QSslSocket::encrypted, this,
+                    &AuthGuardedConnection::waitForStartupPacket);
         }
-        m_server.connectToHost(m_handshake.address, quint16(port));
+        m_serverSocket.connectToHost(m_handshake.address, quint16(port));
     }
 
 private:
     void startTls()
     {
-        if (m_server.read(1) == "S")
-            m_server.startClientEncryption();
+        if (m_serverSocket.read(1) == "S")
+            m_serverSocket.startClientEncryption();
         else
-            // The client is refused to protect the password, because the server offered TLS on the
-            // first connection but does not offer it now.
-            refuseClient(m_client);
+            // The server offered TLS on the first connection but declines it now. The client is
+            // disconnected, so that its password is not sent unencrypted.
+            refuseClient(m_clientSocket);
     }
 
     void waitForStartupPacket()
     {
-        connect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::startForwarding);
+        connect(m_clientSocket, &QTcpSocket::readyRead, this,
+                &AuthGuardedConnection::startForwarding);
         startForwarding();
     }
 
@@ -95,72 +96,75 @@ private:
     void startForwarding()
     {
         constexpr qsizetype kStartupHeaderSize = 8;
-        if (readInt32(m_client->peek(kStartupHeaderSize), 0) == kStartupHeaderSize) {
-            m_client->skip(kStartupHeaderSize);
-            m_client->write("N");
+        if (readInt32(m_clientSocket->peek(kStartupHeaderSize), 0) == kStartupHeaderSize) {
+            m_clientSocket->skip(kStartupHeaderSize);
+            m_clientSocket->write("N");
         }
-        const QByteArray packet = m_client->peek(kMaxRelayedPacketLength);
+        const QByteArray packet = m_clientSocket->peek(kMaxRelayedPacketLength);
         if (packet.size() < kStartupHeaderSize || packet.size() < readInt32(packet, 0))
             return;
-        disconnect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::startForwarding);
+        disconnect(m_clientSocket, &QTcpSocket::readyRead, this,
+                   &AuthGuardedConnection::startForwarding);
         const QList<QByteArray> fields = packet.sliced(kStartupHeaderSize).split('\0');
         const QString user = QString::fromUtf8(fields.value(fields.indexOf("user") + 1));
-        forwardSocketData(m_client, &m_server, kMaxRelayedBytes);
+        forwardSocketData(m_clientSocket, &m_serverSocket, kMaxRelayedBytes);
         forwardSocketData(
-            &m_server, m_client, kMaxRelayedBytes,
-            [this, guard = std::make_shared<PostgresGuard>(m_handshake.authMethods.value(
-                       user, PostgresAuthMethod::Scram))](const QByteArray &bytes) {
-                const QByteArray forwarded = guard->filter(bytes);
+            &m_serverSocket, m_clientSocket, kMaxRelayedBytes,
+            [this, guard = std::make_shared<PostgresAuthDowngradeGuard>(
+                       m_handshake.authMethodByUser.value(user, PostgresAuthMethod::Scram))](
+                const QByteArray &bytes) {
+                const QByteArray bytesToForward = guard->filter(bytes);
                 if (guard->hasRefused())
-                    refuseClient(m_client);
-                return forwarded;
+                    refuseClient(m_clientSocket);
+                return bytesToForward;
             });
     }
 
-    QTcpSocket *m_client;
+    QTcpSocket *m_clientSocket;
     PostgresHandshake m_handshake;
-    QSslSocket m_server;
+    QSslSocket m_serverSocket;
 };
 
 } // namespace
 
-QByteArray PostgresGuard::filter(const QByteArray &bytes)
+QByteArray PostgresAuthDowngradeGuard::filter(const QByteArray &bytes)
 {
-    m_buffer += bytes;
-    QByteArray forwarded;
-    while (m_state == State::SigningIn && m_buffer.size() >= kPostgresHeaderSize) {
-        const qsizetype length = 1 + qsizetype(readInt32(m_buffer, 1));
+    m_incompleteMessage += bytes;
+    QByteArray bytesToForward;
+    while (m_state == State::SigningIn && m_incompleteMessage.size() >= kPostgresHeaderSize) {
+        const qsizetype length = 1 + qsizetype(readInt32(m_incompleteMessage, 1));
         if (length < kPostgresHeaderSize || length > kMaxRelayedPacketLength)
             m_state = State::Refused;
-        else if (m_buffer.size() < length)
-            return forwarded;
+        else if (m_incompleteMessage.size() < length)
+            return bytesToForward;
         else
-            forwarded += filterMessage(m_buffer.first(length));
-        m_buffer.remove(0, length);
+            bytesToForward += filterMessage(m_incompleteMessage.first(length));
+        m_incompleteMessage.remove(0, length);
     }
     if (m_state == State::SignedIn)
-        forwarded += std::exchange(m_buffer, {});
-    return forwarded;
+        bytesToForward += std::exchange(m_incompleteMessage, {});
+    return bytesToForward;
 }
 
-QByteArray PostgresGuard::filterMessage(const QByteArray &serverMessage)
+QByteArray PostgresAuthDowngradeGuard::filterMessage(const QByteArray &serverMessage)
 {
     if (serverMessage.front() != 'R')
         return serverMessage;
-    const int code = readInt32(serverMessage, kPostgresHeaderSize);
-    if (code == kAuthOkCode)
+    const int authCode = readInt32(serverMessage, kPostgresHeaderSize);
+    if (authCode == kAuthOkCode)
         m_state = State::SignedIn;
-    // Refuses an authentication method that is weaker (has a lower code) than the one that the
-    // server requested on the first connection. If it requested no password then, only SCRAM is
-    // allowed.
-    if (isPasswordRequest(code) &&
-        code < (isPasswordRequest(int(m_initialMethod)) ? int(m_initialMethod) : kAuthScramCode)) {
+    // Refuses the sign-in if the server now requests a weaker authentication method than on the
+    // first connection; weaker methods have lower codes. If the first connection needed no
+    // password, only SCRAM is accepted.
+    if (isPasswordRequest(authCode) &&
+        authCode < (isPasswordRequest(int(m_initialAuthMethod)) ? int(m_initialAuthMethod)
+                                                                : kAuthScramCode)) {
         m_state = State::Refused;
         return {};
     }
     // The client is offered only plain SCRAM-SHA-256. The variant with channel binding cannot work,
     // because the connection between the client and the relay does not use TLS.
-    return code == kAuthScramCode
+    return authCode == kAuthScramCode
                ? postgresMessage('R', serverMessage.sliced(kPostgresHeaderSize, 4) +
                                           "SCRAM-SHA-256\0\0"_ba)
                : serverMessage;
@@ -168,8 +172,9 @@ QByteArray PostgresGuard::filterMessage(const QByteArray &serverMessage)
 
 std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port)
 {
-    return std::make_unique<Relay>(
-        [handshake, port](QTcpSocket *client) { new GuardedConnection(client, handshake, port); });
+    return std::make_unique<Relay>([handshake, port](QTcpSocket *client) {
+        new AuthGuardedConnection(client, handshake, port);
+    });
 }
 
 } // namespace das

@@ -10,9 +10,12 @@ namespace das {
 ///
 /// The guard blocks a password request that uses a weaker method than the server requested during
 /// the first handshake. libpq has such a protection only since version 16.
-class PostgresGuard {
+class PostgresAuthDowngradeGuard {
 public:
-    explicit PostgresGuard(PostgresAuthMethod initialMethod) : m_initialMethod(initialMethod) {}
+    explicit PostgresAuthDowngradeGuard(PostgresAuthMethod initialAuthMethod)
+        : m_initialAuthMethod(initialAuthMethod)
+    {
+    }
 
     /// Returns the part of the server's `bytes` that may be forwarded to the client. Incomplete
     /// sign-in messages are buffered. Nothing is forwarded after a downgrade was detected.
@@ -24,14 +27,14 @@ private:
 
     QByteArray filterMessage(const QByteArray &serverMessage);
 
-    PostgresAuthMethod m_initialMethod;
+    PostgresAuthMethod m_initialAuthMethod;
     State m_state = State::SigningIn;
     /// The received bytes of a message that is not complete yet.
-    QByteArray m_buffer;
+    QByteArray m_incompleteMessage;
 };
 
-/// Returns a local relay to the server of `handshake` that applies a PostgresGuard to each
-/// connection. Clients connect without TLS; the relay uses TLS if the handshake did.
+/// Returns a local relay to the server of `handshake` that applies a PostgresAuthDowngradeGuard to
+/// each connection. Clients connect without TLS; the relay uses TLS if the handshake did.
 std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port);
 
 } // namespace das

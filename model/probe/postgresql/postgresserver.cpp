@@ -37,10 +37,10 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
                 hintPrefix + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
                                  quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
                                  quotedName(datasource.user))};
-    const bool isCreatedByScript = datasource.tables == TableSource::ServerScript ||
-                                   datasource.tables == TableSource::MetricsScript;
-    const bool needsTables = schema.tableCount == 0 || !isCreatedByScript;
-    if (needsTables && !schema.canCreateTables)
+    const bool areTablesCreatedByScript = datasource.tables == TableSource::ServerScript ||
+                                          datasource.tables == TableSource::MetricsScript;
+    const bool mustCreateTables = schema.tableCount == 0 || !areTablesCreatedByScript;
+    if (mustCreateTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
                 hintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
                                                                    quotedName(datasource.user))};
@@ -67,7 +67,7 @@ bool supportsScram(const JarSurvey &jar)
 CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &server)
 {
     const QString &user = input.plan.connection().user;
-    FoundDatabases found{
+    ServerDatabases serverDatabases{
         server.databases.keys(),
         {},
         user,
@@ -77,11 +77,11 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
             .arg(quotedName(user))};
     for (const PostgresDatasource &datasource : server.datasources) {
         if (datasource.schemaState)
-            found.tableCounts.insert(datasource.database,
-                                     found.tableCounts[datasource.database].toInt() +
+            serverDatabases.tableCounts.insert(
+                datasource.database, serverDatabases.tableCounts[datasource.database].toInt() +
                                          datasource.schemaState->tableCount);
     }
-    return checkDatabasesExist(input, found);
+    return checkDatabasesExist(input, serverDatabases);
 }
 
 CheckResult checkPrivileges(const PostgresServer &server)
@@ -89,26 +89,26 @@ CheckResult checkPrivileges(const PostgresServer &server)
     if (server.databases.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
     // Only the first fault is described in full. The other databases are listed by name.
-    ProbeFault firstFault;
-    QStringList affectedDatabases;
+    ProbeFault firstPrivilegeFault;
+    QStringList databasesWithFaults;
     for (const PostgresDatasource &datasource : server.datasources) {
         if (!server.databases.contains(datasource.database))
             continue;
         const ProbeFault fault = findPrivilegeFault(datasource);
         if (fault.summary.isEmpty())
             continue;
-        if (affectedDatabases.isEmpty())
-            firstFault = fault;
-        if (!affectedDatabases.contains(datasource.database))
-            affectedDatabases.append(datasource.database);
+        if (databasesWithFaults.isEmpty())
+            firstPrivilegeFault = fault;
+        if (!databasesWithFaults.contains(datasource.database))
+            databasesWithFaults.append(datasource.database);
     }
-    const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(affectedDatabases)}};
-    if (affectedDatabases.size() > 1)
-        firstFault.summary +=
+    const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(databasesWithFaults)}};
+    if (databasesWithFaults.size() > 1)
+        firstPrivilegeFault.summary +=
             u"; "_s +
-            Text::tr("similar problems with %1").arg(abbreviatedList(affectedDatabases.mid(1)));
-    if (!affectedDatabases.isEmpty())
-        return {ProbeStatus::Failed, firstFault.summary, firstFault.hint, facts};
+            Text::tr("similar problems with %1").arg(abbreviatedList(databasesWithFaults.mid(1)));
+    if (!databasesWithFaults.isEmpty())
+        return {ProbeStatus::Failed, firstPrivilegeFault.summary, firstPrivilegeFault.hint, facts};
     return {ProbeStatus::Passed,
             Text::tr("%1 has all privileges on every database")
                 .arg(abbreviatedList(server.users.keys())),
@@ -146,7 +146,7 @@ CheckResult checkCharacterSets(const PostgresServer &server)
 CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server)
 {
     QJsonObject tables;
-    QStringList scripts;
+    QStringList scriptsToRun;
     for (const PostgresDatasource &datasource : server.datasources) {
         const bool tablesExist = datasource.schemaState && datasource.schemaState->tableCount > 0;
         const QString script = tableScript(*input.plan.connection().type, profileOrEmpty(input),
@@ -154,8 +154,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
         tables.insert(datasource.database, tablesExist        ? u"there"_s
                                            : script.isEmpty() ? u"server"_s
                                                               : script);
-        if (!tablesExist && !script.isEmpty() && !scripts.contains(script))
-            scripts.append(script);
+        if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
+            scriptsToRun.append(script);
     }
     const QJsonObject facts{{u"tables"_s, tables}};
     const QString targetServerType =
@@ -166,9 +166,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                          "to the JDBC URL"),
                 facts};
     constexpr int kFirstVersionWithOnConflict = 90500;
-    const bool needsOnConflict =
+    const bool needsOnConflictClause =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    if (server.versionNumber < kFirstVersionWithOnConflict && needsOnConflict)
+    if (server.versionNumber < kFirstVersionWithOnConflict && needsOnConflictClause)
         return {
             ProbeStatus::Warned,
             Text::tr(
@@ -178,44 +178,47 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     return {ProbeStatus::Passed,
             server.isWritable ? Text::tr("PostgreSQL %1 is supported").arg(server.version)
                               : Text::tr("A standby, which the driver skips"),
-            scripts.isEmpty()
+            scriptsToRun.isEmpty()
                 ? QString()
-                : Text::tr("%1 or -Dsetup creates the tables").arg(scripts.join(u", "_s)),
+                : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),
             facts};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer &server)
 {
-    QMap<QString, int> poolsByUser;
-    QMap<QString, int> poolsByDatabase;
+    QMap<QString, int> poolCountByUser;
+    QMap<QString, int> poolCountByDatabase;
     QSet<QString> countedDatasources;
     for (const PostgresDatasource &datasource : server.datasources) {
-        // The local registry databases of all nodes count as one connection pool per node, because
-        // each node opens only its own.
+        // Each node has a separate local registry database and connects only to that one. All local
+        // registry datasources are therefore counted as a single connection pool per node.
         if (countedDatasources.contains(datasource.purpose))
             continue;
         countedDatasources.insert(datasource.purpose);
-        ++poolsByUser[datasource.user];
+        ++poolCountByUser[datasource.user];
         if (datasource.purpose != "local"_L1)
-            ++poolsByDatabase[datasource.database];
+            ++poolCountByDatabase[datasource.database];
     }
-    QList<SpecificConnectionLimit> specificLimits;
-    const auto addLimit = [&specificLimits](const QString &name, int limit, int pools,
-                                            const QString &objectType) {
+    QList<UserOrDatabaseConnectionLimit> userAndDatabaseLimits;
+    const auto addConnectionLimit = [&userAndDatabaseLimits](const QString &name, int limit,
+                                                             int poolsPerNode,
+                                                             const QString &sqlObjectType) {
         const QString statement =
-            u"ALTER %1 %2 CONNECTION LIMIT "_s.arg(objectType, quotedName(name));
+            u"ALTER %1 %2 CONNECTION LIMIT "_s.arg(sqlObjectType, quotedName(name));
         if (limit >= 0)
-            specificLimits.append({name, limit, pools, [statement](qsizetype newLimit) {
-                                       return statement + QString::number(newLimit);
-                                   }});
+            userAndDatabaseLimits.append(
+                {name, limit, poolsPerNode, [statement](qsizetype newLimit) {
+                     return statement + QString::number(newLimit);
+                 }});
     };
-    for (auto it = poolsByUser.cbegin(); it != poolsByUser.cend(); ++it)
-        addLimit(it.key(), server.users.value(it.key()).connectionLimit, *it, u"ROLE"_s);
-    for (auto it = poolsByDatabase.cbegin(); it != poolsByDatabase.cend(); ++it)
-        addLimit(it.key(), server.databases.value(it.key()).connectionLimit, *it, u"DATABASE"_s);
+    for (auto it = poolCountByUser.cbegin(); it != poolCountByUser.cend(); ++it)
+        addConnectionLimit(it.key(), server.users.value(it.key()).connectionLimit, *it, u"ROLE"_s);
+    for (auto it = poolCountByDatabase.cbegin(); it != poolCountByDatabase.cend(); ++it)
+        addConnectionLimit(it.key(), server.databases.value(it.key()).connectionLimit, *it,
+                           u"DATABASE"_s);
     return checkConnectionLimits(
-        input, {server.maxConnections, server.otherConnections,
-                connectionPools(input.profile, input.plan), specificLimits,
+        input, {server.maxConnections, server.otherClientConnectionCount,
+                connectionPools(input.profile, input.plan), userAndDatabaseLimits,
                 Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
 }
 
@@ -226,19 +229,19 @@ CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram)
     const QJsonObject facts{{u"driverClass"_s, server.driverClass},
                             {u"driverJar"_s, jar.name()},
                             {u"driverVersion"_s, jar.version.toString()}};
-    const QString remedy = Text::tr(
+    const QString fixHint = Text::tr(
         "Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption "
         "= 'md5', set the user's password again, and use md5 in pg_hba.conf");
     if (!needsScram)
         return {ProbeStatus::Passed, Text::tr("All drivers can sign in"), {}, facts};
     if (server.driverJar.isEmpty() || jar.version.isNull())
         return {ProbeStatus::Warned,
-                Text::tr("The user has a SCRAM password, which not every driver supports"), remedy,
+                Text::tr("The user has a SCRAM password, which not every driver supports"), fixHint,
                 facts};
     if (!supportsScram(jar))
         return {ProbeStatus::Failed,
                 Text::tr("%1 does not support SCRAM passwords, which the user has").arg(jar.name()),
-                remedy, facts};
+                fixHint, facts};
     return {ProbeStatus::Passed, Text::tr("%1 supports the user's SCRAM password").arg(jar.name()),
             Text::tr("It requires Java 8 on the nodes"), facts};
 }

@@ -56,10 +56,11 @@ struct PostgresServer {
     /// The value of max_connections minus the connections reserved for superusers.
     int maxConnections = 0;
     /// The number of open connections, not counting the connection of this test.
-    int otherConnections = 0;
+    int otherClientConnectionCount = 0;
     /// The users that signed in successfully, keyed by user name.
     QMap<QString, PostgresUser> users;
-    /// The existing databases whose names match the plan if case is ignored, keyed by name.
+    /// The databases on the server that the plan names (ignoring letter case), keyed by database
+    /// name.
     QMap<QString, PostgresDatabase> databases;
     QList<PostgresDatasource> datasources;
 };
@@ -69,7 +70,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
 /// Checks that each user may create and use the tables of its datasources. Since PostgreSQL 15,
 /// users may not create tables in the schema `public` by default (PostgreSQL 15, release notes).
 CheckResult checkPrivileges(const PostgresServer &server);
-/// Checks that the databases that can hold user names have the encoding UTF8.
+/// Checks that the databases with the product's user and registry tables are encoded in UTF8, so
+/// that they can store any user name.
 CheckResult checkCharacterSets(const PostgresServer &server);
 /// Checks that the server is writable, and that its version supports the SQL of the product.
 CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server);

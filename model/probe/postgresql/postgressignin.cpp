@@ -12,7 +12,7 @@ namespace das {
 namespace {
 
 /// The longest first response of a server that is accepted, in bytes.
-constexpr quint32 kMaxGreetingBytes = 16 * 1024;
+constexpr quint32 kMaxServerGreetingBytes = 16 * 1024;
 constexpr quint32 kProtocolVersion3 = 3 << 16;
 constexpr quint32 kSslRequestCode = 80877103;
 
@@ -108,12 +108,13 @@ tl::unexpected<PostgresFault> notPostgresError(ProbeSocket &socket,
                                                const DatabaseConnection &server, QByteArray bytes,
                                                const ProbeRun &run)
 {
-    constexpr qsizetype kSampleBytes = 40;
-    bytes += socket.readUntil("\n", kSampleBytes);
+    constexpr qsizetype kResponseExcerptBytes = 40;
+    bytes += socket.readUntil("\n", kResponseExcerptBytes);
     return handshakeFailure(
-        kServerCheck, {Text::tr("%1 is not a PostgreSQL server: %2")
-                           .arg(databaseTarget(server), describeUnexpectedResponse(bytes, run)),
-                       Text::tr("Check the port; PostgreSQL's is 5432 by default")});
+        kServerCheckId,
+        {Text::tr("%1 is not a PostgreSQL server: %2")
+             .arg(databaseHostAndPort(server), describeUnexpectedResponse(bytes, run)),
+         Text::tr("Check the port; PostgreSQL's is 5432 by default")});
 }
 
 /// Starts TLS if the URL parameters allow it and the server offers it. Fails if the server does not
@@ -125,23 +126,23 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
 {
     if (postgresTlsMode(server.urlOptions).use == TlsMode::Use::Never)
         return {};
-    const QByteArray response = socket.write(tlsRequest()) ? socket.read(1) : QByteArray();
+    const QByteArray response = socket.write(postgresTlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return handshakeFailure(kServerCheck, socket.fault(server.type->title));
+        return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
     if (response != "S" && response != "N")
         return notPostgresError(socket, server, response, run);
     handshake.offersTls = response == "S";
     if (!handshake.offersTls && postgresTlsMode(server.urlOptions).use == TlsMode::Use::Always)
         return handshakeFailure(
-            kTlsCheck,
+            kTlsCheckId,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
     if (handshake.offersTls && !socket.startTls())
         return handshakeFailure(
-            kTlsCheck, {Text::tr("Cannot establish an encrypted connection to %1: %2")
-                            .arg(databaseTarget(server),
-                                 run.redacted(socket.fault(server.type->title).summary)),
-                        Text::tr("Check the server's certificate and ssl_min_protocol_version")});
+            kTlsCheckId, {Text::tr("Cannot establish an encrypted connection to %1: %2")
+                              .arg(databaseHostAndPort(server),
+                                   run.redacted(socket.fault(server.type->title).summary)),
+                          Text::tr("Check the server's certificate and ssl_min_protocol_version")});
     handshake.tlsVersion = socket.tlsVersion();
     return {};
 }
@@ -153,7 +154,7 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
     handshake.database = database;
     ProbeSocket socket(run, server.host.trimmed(), server.port, true);
     if (!socket.connectToHost())
-        return handshakeFailure(kServerCheck, socket.fault(server.type->title));
+        return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
     handshake.address = socket.address();
     if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
         return tl::unexpected(tlsResult.error());
@@ -163,18 +164,18 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
     if (const qsizetype length = postgresBodyLength(response); length > 0)
         response += socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return handshakeFailure(kServerCheck, socket.fault(server.type->title));
+        return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(response);
     if (!greeting)
         return notPostgresError(socket, server, response, run);
     handshake.greeting = *greeting;
-    handshake.authMethods.insert(user, greeting->authMethod);
+    handshake.authMethodByUser.insert(user, greeting->authMethod);
     return handshake;
 }
 
 } // namespace
 
-QByteArray tlsRequest()
+QByteArray postgresTlsRequest()
 {
     return withLengthPrefix(bigEndianUInt32(kSslRequestCode));
 }
@@ -192,7 +193,7 @@ qsizetype postgresBodyLength(const QByteArray &header)
     if (header.size() < kPostgresHeaderSize || (header.front() != 'R' && header.front() != 'E'))
         return -1;
     const auto length = qFromBigEndian<quint32>(header.constData() + 1);
-    return length >= 4 && length <= kMaxGreetingBytes ? qsizetype(length) - 4 : -1;
+    return length >= 4 && length <= kMaxServerGreetingBytes ? qsizetype(length) - 4 : -1;
 }
 
 Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response)
@@ -217,23 +218,25 @@ Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response)
 
 TlsMode postgresTlsMode(const QString &urlOptions)
 {
-    const QString mode = urlOption(urlOptions, u"sslmode"_s).toLower();
-    const bool isSslTrue = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1;
-    if (mode.isEmpty())
-        return {isSslTrue ? TlsMode::Use::Always : TlsMode::Use::IfOffered, isSslTrue,
-                isSslTrue && !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1)};
-    const bool isOptional = mode == "allow"_L1 || mode == "prefer"_L1;
-    return {mode == "disable"_L1 ? TlsMode::Use::Never
-            : isOptional         ? TlsMode::Use::IfOffered
-                                 : TlsMode::Use::Always,
-            true, mode.startsWith("verify"_L1)};
+    const QString sslMode = urlOption(urlOptions, u"sslmode"_s).toLower();
+    const bool isSslParameterTrue = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1;
+    if (sslMode.isEmpty())
+        return {isSslParameterTrue ? TlsMode::Use::Always : TlsMode::Use::IfOffered,
+                isSslParameterTrue,
+                isSslParameterTrue &&
+                    !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1)};
+    const bool isTlsOptional = sslMode == "allow"_L1 || sslMode == "prefer"_L1;
+    return {sslMode == "disable"_L1 ? TlsMode::Use::Never
+            : isTlsOptional         ? TlsMode::Use::IfOffered
+                                    : TlsMode::Use::Always,
+            true, sslMode.startsWith("verify"_L1)};
 }
 
 PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
                                              const QList<PlannedDatasource> &datasources,
                                              const QString &user)
 {
-    const SignInContext signInContext{user, databaseTarget(server)};
+    const SignInContext signInContext{user, databaseHostAndPort(server)};
     PostgresHandshakeResult handshake = requestGreeting(run, server, user, u"postgres"_s);
     const auto userDatasource = std::ranges::find(datasources, user, &PlannedDatasource::user);
     if (handshake && handshake->greeting.sqlState == kNoHbaEntrySqlState &&
@@ -244,12 +247,12 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(PostgresFault{
-            kSignInCheck,
+            kSignInCheckId,
             postgresFault(run.redacted(greeting.refusalReason), greeting.sqlState, signInContext),
             *handshake});
     if (greeting.authMethod == PostgresAuthMethod::ClearText && handshake->tlsVersion.isEmpty())
         return tl::unexpected(
-            PostgresFault{kSignInCheck,
+            PostgresFault{kSignInCheckId,
                           {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
                                .arg(signInContext.target, user),
                            Text::tr("Use scram-sha-256 or md5 instead of password in pg_hba.conf, "

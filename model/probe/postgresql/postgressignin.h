@@ -31,7 +31,7 @@ struct PostgresGreeting {
 };
 
 /// Returns the SSLRequest packet, to which a server responds with S (yes) or N (no).
-QByteArray tlsRequest();
+QByteArray postgresTlsRequest();
 /// Returns the startup packet that opens a session of `user` in `database`.
 QByteArray startupPacket(const QString &user, const QString &database);
 
@@ -55,7 +55,7 @@ struct PostgresHandshake {
     /// The TLS version, such as "TLSv1.3". Empty if the connection is not encrypted.
     QString tlsVersion;
     /// The authentication method that the server requested, keyed by user name.
-    QMap<QString, PostgresAuthMethod> authMethods;
+    QMap<QString, PostgresAuthMethod> authMethodByUser;
 };
 
 /// The error message that the local PostgreSQL relay sends to libpq when the server requests a

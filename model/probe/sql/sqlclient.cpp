@@ -19,12 +19,12 @@ QByteArray encodeSqlRequest(const SqlRequest &request)
                         {u"user"_s, session.user},
                         {u"password"_s, session.password},
                         {u"statements"_s, QJsonArray::fromStringList(session.statements)}});
-    const QJsonObject object{{u"driver"_s, request.driver},
-                             {u"host"_s, request.host},
-                             {u"port"_s, request.port},
-                             {u"options"_s, request.options},
-                             {u"sessions"_s, sessions}};
-    return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
+    const QJsonObject requestJson{{u"driver"_s, request.driver},
+                                  {u"host"_s, request.host},
+                                  {u"port"_s, request.port},
+                                  {u"options"_s, request.options},
+                                  {u"sessions"_s, sessions}};
+    return QJsonDocument(requestJson).toJson(QJsonDocument::Compact) + '\n';
 }
 
 /// Returns an environment in which the desktop user's password files, certificates and PostgreSQL
@@ -43,23 +43,23 @@ QProcessEnvironment isolatedEnvironment()
     return environment;
 }
 
-void addReplyLine(const QJsonObject &line, SqlReply &reply)
+void mergeOutputLineIntoReply(const QJsonObject &line, SqlReply &reply)
 {
     if (line.contains(u"noDriver"_s))
         reply.hasDriver = false;
     const qsizetype sessionIndex = line[u"session"_s].toInt(-1);
     if (sessionIndex < 0 || sessionIndex >= reply.sessionResults.size())
         return;
-    SqlSessionResult &outcome = reply.sessionResults[sessionIndex];
+    SqlSessionResult &sessionResult = reply.sessionResults[sessionIndex];
     if (line.contains(u"error"_s)) {
-        outcome.error = line[u"error"_s].toString();
-        outcome.code = line[u"code"_s].toString();
+        sessionResult.error = line[u"error"_s].toString();
+        sessionResult.code = line[u"code"_s].toString();
         return;
     }
     QList<QStringList> rows;
     for (const auto &row : line[u"rows"_s].toArray())
         rows.append(QVariant(row.toArray().toVariantList()).toStringList());
-    outcome.results.append(rows);
+    sessionResult.results.append(rows);
 }
 
 } // namespace
@@ -72,7 +72,7 @@ Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request)
                run,
                {helperPath(u"das-sql"_s), {}, encodeSqlRequest(request), isolatedEnvironment()},
                [&reply](const QByteArray &line) {
-                   addReplyLine(QJsonDocument::fromJson(line).object(), reply);
+                   mergeOutputLineIntoReply(QJsonDocument::fromJson(line).object(), reply);
                })
         .map([&reply] { return reply; });
 }

@@ -32,12 +32,12 @@ namespace {
 /// The number of parallel sessions is small because database users may have a low connection limit.
 constexpr int kMaxParallelSessions = 4;
 /// The maximum number of rows read per statement. No query of DAS Setup needs more.
-constexpr qsizetype kMaxRows = 10'000;
+constexpr qsizetype kMaxRowsPerStatement = 10'000;
 
 QJsonArray fetchRows(QSqlQuery &query)
 {
     QJsonArray rows;
-    while (rows.size() < kMaxRows && query.next()) {
+    while (rows.size() < kMaxRowsPerStatement && query.next()) {
         QJsonArray row;
         for (int column = 0; column < query.record().count(); ++column)
             row.append(query.value(column).toString());
@@ -79,26 +79,27 @@ void runSessions(const QJsonObject &request)
     if (!QSqlDatabase::isDriverAvailable(driver))
         return writeJsonLine({{u"noDriver"_s, true}});
     const QJsonArray sessions = request[u"sessions"_s].toArray();
-    QThreadPool pool;
-    pool.setMaxThreadCount(kMaxParallelSessions);
+    QThreadPool threadPool;
+    threadPool.setMaxThreadCount(kMaxParallelSessions);
     for (int sessionIndex = 0; sessionIndex < sessions.size(); ++sessionIndex) {
-        pool.start([&request, driver, sessionIndex, session = sessions[sessionIndex].toObject()] {
-            const QString connectionName = QString::number(sessionIndex);
-            {
-                QSqlDatabase database = QSqlDatabase::addDatabase(driver, connectionName);
-                database.setHostName(request[u"host"_s].toString());
-                database.setPort(request[u"port"_s].toInt(-1));
-                database.setConnectOptions(request[u"options"_s].toString());
-                database.setDatabaseName(session[u"database"_s].toString());
-                database.setUserName(session[u"user"_s].toString());
-                database.setPassword(session[u"password"_s].toString());
-                runSession(database, session, [sessionIndex](QJsonObject line) {
-                    line.insert(u"session"_s, sessionIndex);
-                    writeJsonLine(line);
-                });
-            }
-            QSqlDatabase::removeDatabase(connectionName);
-        });
+        threadPool.start(
+            [&request, driver, sessionIndex, session = sessions[sessionIndex].toObject()] {
+                const QString connectionName = QString::number(sessionIndex);
+                {
+                    QSqlDatabase database = QSqlDatabase::addDatabase(driver, connectionName);
+                    database.setHostName(request[u"host"_s].toString());
+                    database.setPort(request[u"port"_s].toInt(-1));
+                    database.setConnectOptions(request[u"options"_s].toString());
+                    database.setDatabaseName(session[u"database"_s].toString());
+                    database.setUserName(session[u"user"_s].toString());
+                    database.setPassword(session[u"password"_s].toString());
+                    runSession(database, session, [sessionIndex](QJsonObject line) {
+                        line.insert(u"session"_s, sessionIndex);
+                        writeJsonLine(line);
+                    });
+                }
+                QSqlDatabase::removeDatabase(connectionName);
+            });
     }
 }
 
@@ -114,8 +115,8 @@ int main(int argc, char *argv[])
     // This thread exits the program when the parent process closes standard input, even if a driver
     // is blocked.
     std::thread([] {
-        char byte = 0;
-        while (::read(STDIN_FILENO, &byte, 1) > 0)
+        char discardedByte = 0;
+        while (::read(STDIN_FILENO, &discardedByte, 1) > 0)
             ;
         ::_exit(1);
     }).detach();

@@ -14,7 +14,7 @@ namespace {
 
 /// Returns the name of the installed ODBC driver (Microsoft's, or else FreeTDS), or an empty string
 /// if neither is installed.
-QString odbcDriver()
+QString findOdbcDriverName()
 {
     const QStringList names = QSettings(u"/etc/odbcinst.ini"_s, QSettings::IniFormat).childGroups();
     for (const QLatin1StringView namePart : {"for SQL Server"_L1, "FreeTDS"_L1}) {
@@ -34,11 +34,11 @@ QString odbcConnectionString(const QString &driver, const QString &address, int 
     const auto quoteWithBraces = [](const QString &value) {
         return u'{' + QString(value).replace(u'}', u"}}"_s) + u'}';
     };
-    const QString serverTemplate = driver == "FreeTDS"_L1
-                                       ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
-                                       : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
+    const QString serverOptionsTemplate =
+        driver == "FreeTDS"_L1 ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
+                               : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
     return u"DRIVER="_s + quoteWithBraces(driver) + u';' +
-           serverTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
+           serverOptionsTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
            quoteWithBraces(datasource.database) + u";UID="_s + quoteWithBraces(datasource.user) +
            u";PWD="_s + quoteWithBraces(datasource.password);
 }
@@ -50,18 +50,21 @@ Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, i
     SqlRequest request{u"QODBC"_s, address, port, {}, {}};
     for (const PlannedDatasource &datasource : datasources)
         request.sessions.append(
-            {odbcConnectionString(odbcDriver(), address, port, datasource), {}, {}, {query}});
+            {odbcConnectionString(findOdbcDriverName(), address, port, datasource),
+             {},
+             {},
+             {query}});
     return runSqlSessions(run, request);
 }
 
 /// Returns the user-facing description of an ODBC session that failed or timed out.
 ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInContext,
-                            const SqlSessionResult &outcome)
+                            const SqlSessionResult &sessionResult)
 {
-    const QString serverMessage = run.redacted(outcome.error);
+    const QString serverMessage = run.redacted(sessionResult.error);
     if (serverMessage.isEmpty())
         return slowServerFault(signInContext.target, run);
-    if (outcome.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
+    if (sessionResult.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
         return {formatFaultText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
                     serverMessage, signInContext),
@@ -75,11 +78,11 @@ ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInCont
 /// empty summary if the privileges are sufficient.
 ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
                                 const PlannedDatasource &datasource,
-                                const SqlSessionResult &outcome)
+                                const SqlSessionResult &sessionResult)
 {
-    if (outcome.results.isEmpty())
-        return odbcSessionFault(run, {datasource.user, target}, outcome);
-    if (outcome.results.first().value(0).value(0) == "1"_L1)
+    if (sessionResult.results.isEmpty())
+        return odbcSessionFault(run, {datasource.user, target}, sessionResult);
+    if (sessionResult.results.first().value(0).value(0) == "1"_L1)
         return {};
     return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
             Text::tr("Add this user to db_owner there")};
@@ -87,14 +90,16 @@ ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
 
 /// Reports the database check and the privilege check. Returns the names of the missing databases.
 QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
-                                         const QString &address, const QStringList &existingNames)
+                                         const QString &address,
+                                         const QStringList &existingDatabaseNames)
 {
-    FoundDatabases found;
-    found.names = existingNames;
-    found.remedy = Text::tr("Ask an administrator to run the SQL of das-setup databases");
+    ServerDatabases serverDatabases;
+    serverDatabases.names = existingDatabaseNames;
+    serverDatabases.fixHint =
+        Text::tr("Ask an administrator to run the SQL of das-setup databases");
     QList<PlannedDatasource> datasources = plannedDatasources(input);
-    datasources.removeIf([&existingNames](const PlannedDatasource &datasource) {
-        return !existingNames.contains(datasource.database);
+    datasources.removeIf([&existingDatabaseNames](const PlannedDatasource &datasource) {
+        return !existingDatabaseNames.contains(datasource.database);
     });
     const int port = input.plan.connection().port;
     const auto reply =
@@ -103,22 +108,22 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
                          "(SELECT COUNT(*) FROM sys.tables)"_s);
     ProbeFault fault{reply ? QString() : reply.error().text(), {}};
     for (qsizetype i = 0; reply && i < datasources.size(); ++i) {
-        const SqlSessionResult &outcome = reply->sessionResults[i];
-        if (!outcome.results.isEmpty())
-            found.tableCounts.insert(datasources[i].database,
-                                     outcome.results.first().value(0).value(1).toInt());
+        const SqlSessionResult &sessionResult = reply->sessionResults[i];
+        if (!sessionResult.results.isEmpty())
+            serverDatabases.tableCounts.insert(
+                datasources[i].database, sessionResult.results.first().value(0).value(1).toInt());
         if (fault.summary.isEmpty())
-            fault = findCreateTableFault(run, databaseTarget(input.plan.connection()),
-                                         datasources[i], outcome);
+            fault = findCreateTableFault(run, databaseHostAndPort(input.plan.connection()),
+                                         datasources[i], sessionResult);
     }
-    const CheckResult databases = checkDatabasesExist(input, found);
-    reportResult(run, u"databases"_s, databases);
+    const CheckResult databasesResult = checkDatabasesExist(input, serverDatabases);
+    reportResult(run, u"databases"_s, databasesResult);
     if (fault.summary.isEmpty())
         run.report(u"rights"_s, ProbeStatus::Passed,
                    Text::tr("The users can create tables in every database"));
     else
         run.report(u"rights"_s, ProbeStatus::Failed, fault.summary, fault.hint);
-    return databases.facts[u"missing"_s].toVariant().toStringList();
+    return databasesResult.facts[u"missing"_s].toVariant().toStringList();
 }
 
 /// Signs in with ODBC and reports the checks. Returns the names of the missing databases (none if
@@ -131,26 +136,26 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
         queryDatasources(run, address, server.port,
                          {{{}, u"master"_s, {}, {}, server.user, connectionPassword(input)}},
                          u"SELECT name FROM sys.databases"_s);
-    if (!reply || !reply->hasDriver || odbcDriver().isEmpty()) {
-        run.report(kSignInCheck, ProbeStatus::Warned,
+    if (!reply || !reply->hasDriver || findOdbcDriverName().isEmpty()) {
+        run.report(kSignInCheckId, ProbeStatus::Warned,
                    Text::tr("User and databases were not tested"),
                    reply ? Text::tr("Install the packages %1, and test again")
                                .arg("libqt6sql6-odbc, tdsodbc"_L1)
                          : reply.error().text());
         return QStringList();
     }
-    const SqlSessionResult &outcome = reply->sessionResults.first();
-    if (outcome.results.isEmpty()) {
+    const SqlSessionResult &sessionResult = reply->sessionResults.first();
+    if (sessionResult.results.isEmpty()) {
         const ProbeFault fault =
-            odbcSessionFault(run, {server.user, databaseTarget(server)}, outcome);
-        run.report(kSignInCheck, ProbeStatus::Failed, fault.summary, fault.hint);
+            odbcSessionFault(run, {server.user, databaseHostAndPort(server)}, sessionResult);
+        run.report(kSignInCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }
-    run.report(kSignInCheck, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
-    QStringList existingNames;
-    for (const QStringList &row : outcome.results.first())
-        existingNames.append(row.value(0));
-    return reportDatabasesAndPrivileges(run, input, address, existingNames);
+    run.report(kSignInCheckId, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
+    QStringList existingDatabaseNames;
+    for (const QStringList &row : sessionResult.results.first())
+        existingDatabaseNames.append(row.value(0));
+    return reportDatabasesAndPrivileges(run, input, address, existingDatabaseNames);
 }
 
 void testSqlServer(ProbeRun &run, const ProbeInput &input)
@@ -158,19 +163,19 @@ void testSqlServer(ProbeRun &run, const ProbeInput &input)
     const std::optional<QString> address = checkServerReachable(run, input.plan.connection());
     if (!address)
         return;
-    const std::optional<QStringList> missing = testWithOdbc(run, input, *address);
-    if (!missing)
-        return run.skipRest(Text::tr("Requires the sign-in"));
-    if (const auto driver = testWithJdbcDriver(run, input, *missing))
+    const std::optional<QStringList> missingDatabaseNames = testWithOdbc(run, input, *address);
+    if (!missingDatabaseNames)
+        return run.skipRemainingChecks(Text::tr("Requires the sign-in"));
+    if (const auto driver = testWithJdbcDriver(run, input, *missingDatabaseNames))
         reportResult(run, u"driver"_s, *driver);
-    run.skipRest(Text::tr("Requires Java, and the JDBC driver in the plan"));
+    run.skipRemainingChecks(Text::tr("Requires Java, and the JDBC driver in the plan"));
 }
 
 } // namespace
 
 DatabaseClient sqlServerClient()
 {
-    return {{u"server"_s, kSignInCheck, u"databases"_s, u"rights"_s, u"driver"_s},
+    return {{u"server"_s, kSignInCheckId, u"databases"_s, u"rights"_s, u"driver"_s},
             testSqlServer,
             nullptr};
 }

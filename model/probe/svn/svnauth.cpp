@@ -12,12 +12,12 @@ namespace das {
 
 namespace {
 
-svn_error_t *providePassword(void **credentials, void **iteration, void *baton, apr_hash_t *,
+svn_error_t *providePassword(void **credentials, void **iterationBaton, void *baton, apr_hash_t *,
                              const char *, apr_pool_t *pool)
 {
     auto &authState = *static_cast<SvnAuthState *>(baton);
     authState.wereCredentialsRequested = true;
-    *iteration = baton;
+    *iterationBaton = baton;
     *credentials = nullptr;
     if (authState.user.isEmpty())
         return SVN_NO_ERROR;
@@ -41,42 +41,43 @@ svn_error_t *recordPasswordRejection(void **credentials, void *, void *baton, ap
     return SVN_NO_ERROR;
 }
 
-QStringList describeCertificateFailures(apr_uint32_t bits)
+QStringList describeCertificateFailures(apr_uint32_t failureFlags)
 {
-    QStringList descriptions;
-    const auto addIfSet = [&](apr_uint32_t bit, const QString &text) {
-        if ((bits & bit) != 0)
-            descriptions.append(text);
+    QStringList failureDescriptions;
+    const auto describeIfFlagSet = [&](apr_uint32_t failureFlag, const QString &text) {
+        if ((failureFlags & failureFlag) != 0)
+            failureDescriptions.append(text);
     };
-    addIfSet(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
-    addIfSet(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
-    addIfSet(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
-    addIfSet(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
-    addIfSet(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
-    return descriptions;
+    describeIfFlagSet(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
+    describeIfFlagSet(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
+    describeIfFlagSet(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
+    describeIfFlagSet(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
+    describeIfFlagSet(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
+    return failureDescriptions;
 }
 
-QString fingerprint(const QByteArray &der, QCryptographicHash::Algorithm algorithm)
+QString fingerprint(const QByteArray &derCertificate, QCryptographicHash::Algorithm algorithm)
 {
-    return QString::fromLatin1(QCryptographicHash::hash(der, algorithm).toHex(':').toUpper());
+    return QString::fromLatin1(
+        QCryptographicHash::hash(derCertificate, algorithm).toHex(':').toUpper());
 }
 
 SvnCertificate toSvnCertificate(const svn_auth_ssl_server_cert_info_t &info, apr_uint32_t failures)
 {
-    const QByteArray der = QByteArray::fromBase64(info.ascii_cert);
-    const QSslCertificate parsedCertificate(der, QSsl::Der);
+    const QByteArray derCertificate = QByteArray::fromBase64(info.ascii_cert);
+    const QSslCertificate parsedCertificate(derCertificate, QSsl::Der);
     const QString name = QString::fromUtf8(info.hostname);
     return {parsedCertificate.isNull() ? name : parsedCertificate.subjectDisplayName(),
             QString::fromUtf8(info.issuer_dname),
             QString::fromUtf8(info.valid_from),
             QString::fromUtf8(info.valid_until),
-            fingerprint(der, QCryptographicHash::Sha256),
-            fingerprint(der, QCryptographicHash::Sha1),
+            fingerprint(derCertificate, QCryptographicHash::Sha256),
+            fingerprint(derCertificate, QCryptographicHash::Sha1),
             describeCertificateFailures(failures)};
 }
 
 /// Records why the server's certificate failed verification, and refuses to trust it.
-svn_error_t *rejectUntrustedCertificate(void **credentials, void **iteration, void *baton,
+svn_error_t *rejectUntrustedCertificate(void **credentials, void **iterationBaton, void *baton,
                                         apr_hash_t *parameters, const char *, apr_pool_t *)
 {
     auto &authState = *static_cast<SvnAuthState *>(baton);
@@ -86,7 +87,7 @@ svn_error_t *rejectUntrustedCertificate(void **credentials, void **iteration, vo
         svn_hash_gets(parameters, SVN_AUTH_PARAM_SSL_SERVER_FAILURES));
     if (info != nullptr && failures != nullptr)
         authState.untrustedCertificate = toSvnCertificate(*info, *failures);
-    *iteration = nullptr;
+    *iterationBaton = nullptr;
     *credentials = nullptr;
     return SVN_NO_ERROR;
 }
@@ -102,11 +103,11 @@ svn_auth_baton_t *openSvnAuth(SvnAuthState &authState, apr_pool_t *pool)
 {
     apr_array_header_t *providers = apr_array_make(pool, 2, sizeof(svn_auth_provider_object_t *));
     for (const svn_auth_provider_t *provider : {&kPasswordProvider, &kServerTrustProvider}) {
-        auto *object = static_cast<svn_auth_provider_object_t *>(
+        auto *providerObject = static_cast<svn_auth_provider_object_t *>(
             apr_pcalloc(pool, sizeof(svn_auth_provider_object_t)));
-        object->vtable = provider;
-        object->provider_baton = &authState;
-        *static_cast<svn_auth_provider_object_t **>(apr_array_push(providers)) = object;
+        providerObject->vtable = provider;
+        providerObject->provider_baton = &authState;
+        *static_cast<svn_auth_provider_object_t **>(apr_array_push(providers)) = providerObject;
     }
     svn_auth_baton_t *baton = nullptr;
     svn_auth_open(&baton, providers, pool);

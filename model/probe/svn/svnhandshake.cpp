@@ -31,14 +31,14 @@ bool readFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray 
         // The first two bytes identify a TLS handshake record or a TLS alert.
         return bytes == "\x16\x03" || bytes == "\x15\x03";
     }
-    const bool isSvn = target.scheme == "svn"_L1;
-    const QByteArray expectedPrefix = isSvn ? "( success ( "_ba : "HTTP/"_ba;
-    if (isSvn || socket.write(httpOptionsRequest(target)))
+    const bool isSvnScheme = target.scheme == "svn"_L1;
+    const QByteArray expectedPrefix = isSvnScheme ? "( success ( "_ba : "HTTP/"_ba;
+    if (isSvnScheme || socket.write(httpOptionsRequest(target)))
         bytes = socket.read(expectedPrefix.size());
     if (bytes != expectedPrefix)
         return false;
-    bytes += isSvn ? socket.readUntil(" ) ) ) ", kMaxSvnGreetingLength)
-                   : socket.readUntil("\r\n\r\n", kMaxHttpHeaderLength);
+    bytes += isSvnScheme ? socket.readUntil(" ) ) ) ", kMaxSvnGreetingLength)
+                         : socket.readUntil("\r\n\r\n", kMaxHttpHeaderLength);
     return true;
 }
 
@@ -53,12 +53,12 @@ QString wrongProtocolHint(const SvnTarget &target, const QByteArray &bytes)
     return Text::tr("Check scheme and port. svnserve usually has port 3690, web servers 80 or 443");
 }
 
-QString httpHeaderValue(const QString &head, QLatin1StringView name)
+QString httpHeaderValue(const QString &httpHead, QLatin1StringView name)
 {
     const QRegularExpression headerPattern(u"^%1:[ \\t]*([^\\r\\n]*)"_s.arg(name),
                                            QRegularExpression::MultilineOption |
                                                QRegularExpression::CaseInsensitiveOption);
-    return headerPattern.match(head).captured(1).trimmed();
+    return headerPattern.match(httpHead).captured(1).trimmed();
 }
 
 } // namespace
@@ -73,16 +73,17 @@ bool isSvnGreeting(const QByteArray &bytes)
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes)
 {
     static const QRegularExpression pattern(u"\\AHTTP/1\\.[01] (\\d{3})\\b"_s);
-    const QString head = QString::fromLatin1(bytes);
-    const QRegularExpressionMatch match = pattern.match(head);
-    if (!match.hasMatch() || !head.contains(u"\r\n\r\n"_s))
+    const QString httpHead = QString::fromLatin1(bytes);
+    const QRegularExpressionMatch match = pattern.match(httpHead);
+    if (!match.hasMatch() || !httpHead.contains(u"\r\n\r\n"_s))
         return {};
     static const QRegularExpression basicAuthPattern(u"^WWW-Authenticate:.*\\bBasic\\b"_s,
                                                      QRegularExpression::MultilineOption |
                                                          QRegularExpression::CaseInsensitiveOption);
     const int status = match.captured(1).toInt();
-    return HttpHead{status, httpHeaderValue(head, "Server"_L1), httpHeaderValue(head, "Date"_L1),
-                    status == 401 && !head.contains(basicAuthPattern)};
+    return HttpHead{status, httpHeaderValue(httpHead, "Server"_L1),
+                    httpHeaderValue(httpHead, "Date"_L1),
+                    status == 401 && !httpHead.contains(basicAuthPattern)};
 }
 
 QString extractSvnVersion(const QString &server)
@@ -106,22 +107,22 @@ QByteArray httpOptionsRequest(const SvnTarget &target)
 
 QByteArray tlsClientHello()
 {
-    const QByteArray random(32, '\x2a');
+    const QByteArray clientRandom(32, '\x2a');
     // The TLS ClientHello offers ECDHE and RSA key exchange with AES-128-GCM, and the groups x25519
     // and secp256r1.
-    const QByteArray ciphers = QByteArray::fromHex("c02bc02f009c");
-    const QByteArray extensions = QByteArray::fromHex("000a00060004001d0017"
-                                                      "000b00020100"
-                                                      "000d000a00080403080404010601");
-    const auto withLengthPrefix = [](const QByteArray &bytes, int width) {
+    const QByteArray cipherSuites = QByteArray::fromHex("c02bc02f009c");
+    const QByteArray tlsExtensions = QByteArray::fromHex("000a00060004001d0017"
+                                                         "000b00020100"
+                                                         "000d000a00080403080404010601");
+    const auto withLengthPrefix = [](const QByteArray &bytes, int prefixByteCount) {
         QByteArray size;
-        for (int shift = (width - 1) * 8; shift >= 0; shift -= 8)
+        for (int shift = (prefixByteCount - 1) * 8; shift >= 0; shift -= 8)
             size.append(char((bytes.size() >> shift) & 0xff));
         return size + bytes;
     };
     const QByteArray clientHello =
-        "\x03\x03"_ba + random + withLengthPrefix({}, 1) + withLengthPrefix(ciphers, 2) +
-        withLengthPrefix(QByteArray(1, '\0'), 1) + withLengthPrefix(extensions, 2);
+        "\x03\x03"_ba + clientRandom + withLengthPrefix({}, 1) + withLengthPrefix(cipherSuites, 2) +
+        withLengthPrefix(QByteArray(1, '\0'), 1) + withLengthPrefix(tlsExtensions, 2);
     return "\x16\x03\x01"_ba + withLengthPrefix("\x01"_ba + withLengthPrefix(clientHello, 3), 2);
 }
 
@@ -136,8 +137,9 @@ ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run
         return tl::unexpected(socket.fault(protocol));
     if (hasExpectedPrefix && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
         return SvnHandshake{socket.address(), {}, {}};
-    if (const std::optional<HttpHead> head = parseHttpHead(bytes); hasExpectedPrefix && head)
-        return SvnHandshake{socket.address(), *head, QDateTime::currentDateTimeUtc()};
+    if (const std::optional<HttpHead> httpHead = parseHttpHead(bytes);
+        hasExpectedPrefix && httpHead)
+        return SvnHandshake{socket.address(), *httpHead, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
         bytes += socket.readSome(kProtocolSampleBytes);
     return tl::unexpected(ProbeFault{Text::tr("%1 does not use %2: %3")

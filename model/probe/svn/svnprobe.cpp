@@ -14,26 +14,26 @@ namespace das {
 
 namespace {
 
-const QString kSvnServerCheck = u"server"_s;
-const QString kCertificateCheck = u"certificate"_s;
-const QString kSvnSignInCheck = u"sign-in"_s;
-const QString kRepositoryCheck = u"repository"_s;
-const QString kReadCheck = u"read"_s;
-const QString kCommitCheck = u"commit"_s;
-const QString kSvnVersionCheck = u"version"_s;
-const QString kClockCheck = u"clock"_s;
+const QString kSvnServerCheckId = u"server"_s;
+const QString kCertificateCheckId = u"certificate"_s;
+const QString kSvnSignInCheckId = u"sign-in"_s;
+const QString kRepositoryCheckId = u"repository"_s;
+const QString kReadCheckId = u"read"_s;
+const QString kCommitCheckId = u"commit"_s;
+const QString kSvnVersionCheckId = u"version"_s;
+const QString kClockCheckId = u"clock"_s;
 
 QList<ProbeCheck> svnChecksForScheme(const QString &scheme)
 {
     QList<ProbeCheck> checks{
-        {kSvnServerCheck, Text::tr("Server")},      {kSvnSignInCheck, Text::tr("Sign-in")},
-        {kRepositoryCheck, Text::tr("Repository")}, {kReadCheck, Text::tr("Reading")},
-        {kCommitCheck, Text::tr("Committing")},     {kSvnVersionCheck, Text::tr("Version")},
+        {kSvnServerCheckId, Text::tr("Server")},      {kSvnSignInCheckId, Text::tr("Sign-in")},
+        {kRepositoryCheckId, Text::tr("Repository")}, {kReadCheckId, Text::tr("Reading")},
+        {kCommitCheckId, Text::tr("Committing")},     {kSvnVersionCheckId, Text::tr("Version")},
     };
     if (scheme == "https"_L1)
-        checks.insert(1, {kCertificateCheck, Text::tr("Certificate")});
+        checks.insert(1, {kCertificateCheckId, Text::tr("Certificate")});
     if (scheme == "http"_L1)
-        checks.append({kClockCheck, Text::tr("Clock")});
+        checks.append({kClockCheckId, Text::tr("Clock")});
     return checks;
 }
 
@@ -56,13 +56,13 @@ private:
     /// Returns the user-facing description of the session's last failure, which occurred during
     /// `check`.
     ProbeFault describeFailure(const QString &check) const;
-    bool reportServer();
-    bool reportCertificateAndSignIn();
-    bool reportReadAccess();
+    bool checkServerResponds();
+    bool checkCertificateAndSignIn();
+    bool checkReadAccess();
     void reportCertificate();
-    void reportRepository();
-    void reportVersion();
-    void reportClock();
+    void reportRepositoryInfo();
+    void reportServerVersion();
+    void reportClockDifference();
     QString hostAndPort() const { return hostPort(m_target.host, m_target.port); }
 
     ProbeRun &m_run;
@@ -71,32 +71,32 @@ private:
     SvnSession m_session;
     SvnHandshake m_handshake;
     SvnRepository m_repository;
-    bool m_isOpen = false;
+    bool m_isSessionOpen = false;
 };
 
 void SvnConnectionTest::run()
 {
-    if (!reportServer() || !reportCertificateAndSignIn() || !reportReadAccess())
+    if (!checkServerResponds() || !checkCertificateAndSignIn() || !checkReadAccess())
         return;
     if (m_session.tryCommit(m_repository)) {
-        m_run.report(kCommitCheck, ProbeStatus::Passed,
+        m_run.report(kCommitCheckId, ProbeStatus::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
-        const ProbeFault fault = describeFailure(kCommitCheck);
-        m_run.report(kCommitCheck, ProbeStatus::Failed, fault.summary, fault.hint);
+        const ProbeFault fault = describeFailure(kCommitCheckId);
+        m_run.report(kCommitCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimeUp)
-            return m_run.skipRest(Text::tr("Not tested: the time was up"));
+            return m_run.skipRemainingChecks(Text::tr("Not tested: the time was up"));
     }
-    reportVersion();
+    reportServerVersion();
     if (m_target.scheme == "http"_L1)
-        reportClock();
+        reportClockDifference();
 }
 
-bool SvnConnectionTest::reportServer()
+bool SvnConnectionTest::checkServerResponds()
 {
     const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_target, m_run);
     if (!handshake) {
-        m_run.failAndSkipRemaining(kSvnServerCheck, handshake.error(),
+        m_run.failAndSkipRemaining(kSvnServerCheckId, handshake.error(),
                                    Text::tr("Not tested: no Subversion server responded"));
         return false;
     }
@@ -104,67 +104,67 @@ bool SvnConnectionTest::reportServer()
     QJsonObject facts{{u"address"_s, m_handshake.address}};
     if (!m_handshake.http.server.isEmpty())
         facts.insert(u"server"_s, m_run.redacted(m_handshake.http.server));
-    m_run.report(kSvnServerCheck, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
+    m_run.report(kSvnServerCheckId, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
                  {}, facts);
     return true;
 }
 
 /// Opens the session and reports the certificate check and the sign-in check. Returns false if the
 /// remaining checks were skipped.
-bool SvnConnectionTest::reportCertificateAndSignIn()
+bool SvnConnectionTest::checkCertificateAndSignIn()
 {
-    m_isOpen = m_session.open(m_handshake.address, m_handshake.http.forbidsBasicAuth);
+    m_isSessionOpen = m_session.open(m_handshake.address, m_handshake.http.forbidsBasicAuth);
     const SvnFailure failure = m_session.failure();
     if (m_target.scheme == "https"_L1) {
         reportCertificate();
         if (failure == SvnFailure::Certificate) {
-            m_run.skipRest(Text::tr("Not tested: the server is not trusted"));
+            m_run.skipRemainingChecks(Text::tr("Not tested: the server is not trusted"));
             return false;
         }
     }
     if (failure == SvnFailure::WrongPassword || failure == SvnFailure::NoUser ||
         failure == SvnFailure::InsecureAuthentication) {
-        m_run.failAndSkipRemaining(kSvnSignInCheck, describeFailure(kSvnSignInCheck),
+        m_run.failAndSkipRemaining(kSvnSignInCheckId, describeFailure(kSvnSignInCheckId),
                                    Text::tr("Not tested: not signed in"));
         return false;
     }
-    if (m_isOpen || failure == SvnFailure::Forbidden)
-        m_run.report(kSvnSignInCheck, ProbeStatus::Passed,
+    if (m_isSessionOpen || failure == SvnFailure::Forbidden)
+        m_run.report(kSvnSignInCheckId, ProbeStatus::Passed,
                      m_session.wereCredentialsRequested()
                          ? Text::tr("Signed in as %1").arg(m_user)
                          : Text::tr("The server does not require a user so far"));
     return true;
 }
 
-bool SvnConnectionTest::reportReadAccess()
+bool SvnConnectionTest::checkReadAccess()
 {
-    if (!m_isOpen || !m_session.readRepositoryInfo(m_repository)) {
+    if (!m_isSessionOpen || !m_session.readRepositoryInfo(m_repository)) {
         const bool isForbidden = m_session.failure() == SvnFailure::Forbidden;
         if (isForbidden)
-            m_run.report(kRepositoryCheck, ProbeStatus::Skipped, Text::tr("Not visible"));
-        const QString &check = isForbidden ? kReadCheck : kRepositoryCheck;
+            m_run.report(kRepositoryCheckId, ProbeStatus::Skipped, Text::tr("Not visible"));
+        const QString &check = isForbidden ? kReadCheckId : kRepositoryCheckId;
         m_run.failAndSkipRemaining(check, describeFailure(check),
                                    isForbidden ? Text::tr("Not tested: cannot read")
                                                : Text::tr("Not tested: the repository is missing"));
         return false;
     }
-    reportRepository();
+    reportRepositoryInfo();
     if (!m_session.listFolder(m_repository)) {
-        m_run.failAndSkipRemaining(kReadCheck, describeFailure(kReadCheck),
+        m_run.failAndSkipRemaining(kReadCheckId, describeFailure(kReadCheckId),
                                    Text::tr("Not tested: cannot read"));
         return false;
     }
     const QJsonObject facts{{u"missingFolders"_s, m_repository.missingFolders.join(u'/')},
                             {u"isFilled"_s, m_repository.hasFiles}};
-    // Existing files in the repository cause a warning, because a node's first synchronisation
-    // overwrites its local folders with them. This also affects the node that commits artifacts.
+    // Warns if the repository already contains files, because they will overwrite the local files
+    // of the same names when a node first synchronizes with Subversion.
     if (m_repository.hasFiles)
-        m_run.report(kReadCheck, ProbeStatus::Warned,
+        m_run.report(kReadCheckId, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
                      Text::tr("Use an empty folder for a new cluster"), facts);
     else
-        m_run.report(kReadCheck, ProbeStatus::Passed,
+        m_run.report(kReadCheckId, ProbeStatus::Passed,
                      m_repository.missingFolders.isEmpty()
                          ? Text::tr("The user can read")
                          : Text::tr("The user can read. The node that commits creates %1")
@@ -178,13 +178,13 @@ bool SvnConnectionTest::reportReadAccess()
 ProbeFault svnAccessFault(const QString &check, const QString &user,
                           const QString &missingFolderUrl)
 {
-    const bool isCommit = check == kCommitCheck;
+    const bool isCommitCheck = check == kCommitCheckId;
     if (user.isEmpty())
-        return {isCommit ? Text::tr("Committing requires a user")
-                         : Text::tr("Reading requires a user"),
+        return {isCommitCheck ? Text::tr("Committing requires a user")
+                              : Text::tr("Reading requires a user"),
                 Text::tr("Enter a user of the repository and the password")};
-    return {isCommit ? Text::tr("%1 can sign in, but not commit").arg(user)
-                     : Text::tr("%1 can sign in, but not read").arg(user),
+    return {isCommitCheck ? Text::tr("%1 can sign in, but not commit").arg(user)
+                          : Text::tr("%1 can sign in, but not read").arg(user),
             Text::tr("Grant %1 read and write access (rw) to the repository's folder").arg(user) +
                 (missingFolderUrl.isEmpty()
                      ? QString()
@@ -225,7 +225,7 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
     case SvnFailure::Other:
         break;
     }
-    if (check == kRepositoryCheck && m_target.scheme != "svn"_L1)
+    if (check == kRepositoryCheckId && m_target.scheme != "svn"_L1)
         return {Text::tr("A web server, but without Subversion at this URL: %1").arg(errorText),
                 Text::tr("Check host, port and path")};
     return {Text::tr("The server responds with an error: %1").arg(errorText),
@@ -235,12 +235,13 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
 void SvnConnectionTest::reportCertificate()
 {
     const SvnFailure failure = m_session.failure();
-    const bool isInconclusive = failure == SvnFailure::TimeUp || failure == SvnFailure::Stopped ||
-                                failure == SvnFailure::Other;
-    if (isInconclusive && !m_session.wereCredentialsRequested())
-        return m_run.report(kCertificateCheck, ProbeStatus::Skipped, Text::tr("Not visible"));
+    const bool isCertificateStateUnknown = failure == SvnFailure::TimeUp ||
+                                           failure == SvnFailure::Stopped ||
+                                           failure == SvnFailure::Other;
+    if (isCertificateStateUnknown && !m_session.wereCredentialsRequested())
+        return m_run.report(kCertificateCheckId, ProbeStatus::Skipped, Text::tr("Not visible"));
     if (failure != SvnFailure::Certificate)
-        return m_run.report(kCertificateCheck, ProbeStatus::Passed,
+        return m_run.report(kCertificateCheckId, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
     const QJsonObject facts{{u"subject"_s, m_run.redacted(certificate.subject)},
@@ -250,7 +251,7 @@ void SvnConnectionTest::reportCertificate()
                             {u"sha256"_s, certificate.sha256},
                             {u"sha1"_s, certificate.sha1},
                             {u"failures"_s, QJsonArray::fromStringList(certificate.failures)}};
-    m_run.report(kCertificateCheck, ProbeStatus::Warned,
+    m_run.report(kCertificateCheckId, ProbeStatus::Warned,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
                      .arg(certificate.failures.join(", "_L1), m_run.redacted(certificate.subject),
@@ -261,7 +262,7 @@ void SvnConnectionTest::reportCertificate()
                  facts);
 }
 
-void SvnConnectionTest::reportRepository()
+void SvnConnectionTest::reportRepositoryInfo()
 {
     const QString version = extractSvnVersion(m_handshake.http.server);
     QJsonObject facts{{u"uuid"_s, m_run.redacted(m_repository.uuid)},
@@ -269,42 +270,42 @@ void SvnConnectionTest::reportRepository()
                       {u"revision"_s, m_repository.revision}};
     if (!version.isEmpty())
         facts.insert(u"serverVersion"_s, version);
-    m_run.report(kRepositoryCheck, ProbeStatus::Passed,
+    m_run.report(kRepositoryCheckId, ProbeStatus::Passed,
                  Text::tr("A repository at revision %1").arg(m_repository.revision), {}, facts);
 }
 
 /// Reports the server version. The product's SVN client libraries were made for Subversion 1.7 and
 /// 1.8, and work with servers up to 1.14.
-void SvnConnectionTest::reportVersion()
+void SvnConnectionTest::reportServerVersion()
 {
     const QString reportedVersion = extractSvnVersion(m_handshake.http.server);
     const QString version =
         reportedVersion.isEmpty() ? m_session.minimumServerVersion() : reportedVersion;
     if (version.isEmpty())
-        return m_run.report(kSvnVersionCheck, ProbeStatus::Skipped,
+        return m_run.report(kSvnVersionCheckId, ProbeStatus::Skipped,
                             Text::tr("The version of the server is unknown"));
-    const QVersionNumber number = QVersionNumber::fromString(version);
+    const QVersionNumber versionNumber = QVersionNumber::fromString(version);
     const QString versionText = reportedVersion.isEmpty()
                                     ? Text::tr("Subversion %1 or later").arg(version)
                                     : Text::tr("Subversion %1").arg(version);
     const QJsonObject facts{
         {reportedVersion.isEmpty() ? u"atLeast"_s : u"serverVersion"_s, version}};
-    if (number < QVersionNumber(1, 7))
-        return m_run.report(kSvnVersionCheck, ProbeStatus::Warned,
+    if (versionNumber < QVersionNumber(1, 7))
+        return m_run.report(kSvnVersionCheckId, ProbeStatus::Warned,
                             Text::tr("%1 is too old: 1.7 or newer is required").arg(versionText),
                             Text::tr("Update the server"), facts);
-    m_run.report(kSvnVersionCheck, ProbeStatus::Passed, versionText, {}, facts);
+    m_run.report(kSvnVersionCheckId, ProbeStatus::Passed, versionText, {}, facts);
 }
 
-void SvnConnectionTest::reportClock()
+void SvnConnectionTest::reportClockDifference()
 {
     const std::optional<QDateTime> date = parseHttpDate(m_handshake.http.date);
     if (!date)
-        return m_run.report(kClockCheck, ProbeStatus::Skipped,
+        return m_run.report(kClockCheckId, ProbeStatus::Skipped,
                             Text::tr("The time of the server is unknown"));
-    const CheckResult clockResult = clockDifference(
+    const CheckResult clockResult = checkClockDifference(
         hostAndPort(), *date, m_handshake.localResponseTime, std::chrono::seconds(1));
-    m_run.report(kClockCheck, clockResult.status, clockResult.summary, clockResult.hint,
+    m_run.report(kClockCheckId, clockResult.status, clockResult.summary, clockResult.hint,
                  clockResult.facts);
 }
 
@@ -326,7 +327,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         task.target = url.section(u'/', 0, 2).remove(userInfoPattern);
         task.checks = svnChecksForScheme({});
         task.run = [urlFault = target.error()](ProbeRun &run) {
-            run.failAndSkipRemaining(kSvnServerCheck, urlFault,
+            run.failAndSkipRemaining(kSvnServerCheckId, urlFault,
                                      Text::tr("Not tested: the URL is missing"));
         };
         return {task};

@@ -20,7 +20,7 @@ namespace {
 
 /// The part of the time budget reserved for aborting the trial commit. Over HTTP, a transaction
 /// that is not aborted stays on the server.
-constexpr int kAbortReserveMs = 400;
+constexpr int kCommitAbortTimeMs = 400;
 
 /// Initialises APR and libsvn once for all threads, and returns their pool, which is never
 /// destroyed.
@@ -28,9 +28,9 @@ apr_pool_t *initializeSvnLibraries()
 {
     static apr_pool_t *const pool = [] {
         apr_initialize();
-        apr_pool_t *created = svn_pool_create(nullptr);
-        svn_error_clear(svn_ra_initialize(created));
-        return created;
+        apr_pool_t *newPool = svn_pool_create(nullptr);
+        svn_error_clear(svn_ra_initialize(newPool));
+        return newPool;
     }();
     return pool;
 }
@@ -72,16 +72,16 @@ SvnFailure classifySvnError(svn_error_t *error)
 /// Joins the messages of a libsvn error chain into one line, omitting duplicates.
 QString svnErrorText(const svn_error_t *error)
 {
-    QStringList parts;
+    QStringList errorMessages;
     for (; error != nullptr; error = error->child) {
         char buffer[256];
-        const QString part = QString::fromUtf8(
+        const QString errorMessage = QString::fromUtf8(
             error->message != nullptr ? error->message
                                       : svn_strerror(error->apr_err, buffer, sizeof buffer));
-        if (!parts.contains(part))
-            parts.append(part);
+        if (!errorMessages.contains(errorMessage))
+            errorMessages.append(errorMessage);
     }
-    return parts.join(": "_L1);
+    return errorMessages.join(": "_L1);
 }
 
 } // namespace
@@ -89,7 +89,7 @@ QString svnErrorText(const svn_error_t *error)
 SvnSession::SvnSession(ProbeRun &run, SvnTarget target, SvnAuthState authState, QString folder)
     : m_run(run),
       m_target(std::move(target)),
-      m_folder(std::move(folder)),
+      m_checkoutFolder(std::move(folder)),
       m_tunnel(run, m_target),
       m_authState(std::move(authState))
 {
@@ -110,7 +110,8 @@ bool SvnSession::isTimeUp() const
     case Phase::Reading:
         return m_run.remainingMs() == 0;
     case Phase::Committing:
-        return m_run.remainingMs() <= std::min<qint64>(kAbortReserveMs, m_run.budget().count() / 4);
+        return m_run.remainingMs() <=
+               std::min<qint64>(kCommitAbortTimeMs, m_run.budget().count() / 4);
     case Phase::Aborting:
         break;
     }
@@ -143,26 +144,28 @@ bool SvnSession::checkSvnResult(svn_error_t *error)
 /// Returns an in-memory libsvn configuration, so that the files in ~/.subversion are not read.
 apr_hash_t *SvnSession::createConfiguration(bool forbidsBasicAuth)
 {
-    apr_hash_t *files = apr_hash_make(m_pool);
+    apr_hash_t *configByCategory = apr_hash_make(m_pool);
     for (const char *name : {SVN_CONFIG_CATEGORY_CONFIG, SVN_CONFIG_CATEGORY_SERVERS}) {
-        svn_config_t *file = nullptr;
-        svn_error_clear(svn_config_create2(&file, FALSE, FALSE, m_pool));
-        svn_hash_sets(files, name, file);
+        svn_config_t *categoryConfig = nullptr;
+        svn_error_clear(svn_config_create2(&categoryConfig, FALSE, FALSE, m_pool));
+        svn_hash_sets(configByCategory, name, categoryConfig);
     }
-    auto *servers = static_cast<svn_config_t *>(svn_hash_gets(files, SVN_CONFIG_CATEGORY_SERVERS));
-    const auto setOption = [servers](const char *option, const QByteArray &value) {
+    auto *servers =
+        static_cast<svn_config_t *>(svn_hash_gets(configByCategory, SVN_CONFIG_CATEGORY_SERVERS));
+    const auto setServerOption = [servers](const char *option, const QByteArray &value) {
         svn_config_set(servers, SVN_CONFIG_SECTION_GLOBAL, option, value.constData());
     };
-    setOption(SVN_CONFIG_OPTION_HTTP_AUTH_TYPES, forbidsBasicAuth ? "digest" : "basic;digest");
-    setOption(SVN_CONFIG_OPTION_STORE_AUTH_CREDS, "no");
-    setOption(SVN_CONFIG_OPTION_STORE_PASSWORDS, "no");
-    setOption(SVN_CONFIG_OPTION_HTTP_TIMEOUT,
-              QByteArray::number(qint64(m_run.budget().count()) / 1000 + 1));
+    setServerOption(SVN_CONFIG_OPTION_HTTP_AUTH_TYPES,
+                    forbidsBasicAuth ? "digest" : "basic;digest");
+    setServerOption(SVN_CONFIG_OPTION_STORE_AUTH_CREDS, "no");
+    setServerOption(SVN_CONFIG_OPTION_STORE_PASSWORDS, "no");
+    setServerOption(SVN_CONFIG_OPTION_HTTP_TIMEOUT,
+                    QByteArray::number(qint64(m_run.budget().count()) / 1000 + 1));
     if (m_relay) {
-        setOption(SVN_CONFIG_OPTION_HTTP_PROXY_HOST, "127.0.0.1");
-        setOption(SVN_CONFIG_OPTION_HTTP_PROXY_PORT, QByteArray::number(m_relay->port()));
+        setServerOption(SVN_CONFIG_OPTION_HTTP_PROXY_HOST, "127.0.0.1");
+        setServerOption(SVN_CONFIG_OPTION_HTTP_PROXY_PORT, QByteArray::number(m_relay->port()));
     }
-    return files;
+    return configByCategory;
 }
 
 svn_ra_callbacks2_t *SvnSession::callbacks()
@@ -182,7 +185,7 @@ svn_ra_callbacks2_t *SvnSession::callbacks()
 
 /// Points the libsvn session at the nearest existing parent of the checkout folder if that folder
 /// is missing, and records the missing folders in `repository`.
-bool SvnSession::moveToExistingFolder(SvnRepository &repository)
+bool SvnSession::reparentToExistingFolder(SvnRepository &repository)
 {
     const auto revision = svn_revnum_t(repository.revision);
     while (true) {
@@ -209,29 +212,30 @@ bool SvnSession::moveToExistingFolder(SvnRepository &repository)
 /// Tests write access inside an uncommitted transaction: creates the missing folders of the
 /// checkout path, and sets a Subversion property on the innermost folder.
 ///
-/// Over HTTP, only setting a property makes the server check write access to a folder; any user
-/// with write access somewhere may open a transaction. The product's client uses the older HTTP
-/// protocol, in which creating a folder also needs write access to its parent.
-svn_error_t *SvnSession::makeTrialChanges(const svn_delta_editor_t &editor, void *edit,
-                                          const SvnRepository &repository)
+/// A property is set because, over HTTP, opening a transaction does not make the server check write
+/// access to a particular folder. The product's client uses the older HTTP protocol, in which
+/// creating a folder also needs write access to the parent folder.
+svn_error_t *SvnSession::makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
+                                                const SvnRepository &repository)
 {
     const svn_string_t *value = svn_string_create("das-setup", m_pool);
-    QList<void *> folders{nullptr};
-    SVN_ERR(editor.open_root(edit, svn_revnum_t(repository.revision), m_pool, &folders.last()));
+    QList<void *> openFolderBatons{nullptr};
+    SVN_ERR(editor.open_root(editBaton, svn_revnum_t(repository.revision), m_pool,
+                             &openFolderBatons.last()));
     if (m_target.scheme != "svn"_L1 || repository.missingFolders.isEmpty())
-        SVN_ERR(editor.change_dir_prop(folders.last(), "das-setup:test", value, m_pool));
+        SVN_ERR(editor.change_dir_prop(openFolderBatons.last(), "das-setup:test", value, m_pool));
     QByteArray path;
     for (const QString &name : repository.missingFolders) {
         path += (path.isEmpty() ? "" : "/") + name.toUtf8();
-        void *newFolder = nullptr;
-        SVN_ERR(editor.add_directory(path.constData(), folders.last(), nullptr, SVN_INVALID_REVNUM,
-                                     m_pool, &newFolder));
-        folders.append(newFolder);
+        void *newFolderBaton = nullptr;
+        SVN_ERR(editor.add_directory(path.constData(), openFolderBatons.last(), nullptr,
+                                     SVN_INVALID_REVNUM, m_pool, &newFolderBaton));
+        openFolderBatons.append(newFolderBaton);
     }
     if (!repository.missingFolders.isEmpty())
-        SVN_ERR(editor.change_dir_prop(folders.last(), "das-setup:test", value, m_pool));
-    while (!folders.isEmpty())
-        SVN_ERR(editor.close_directory(folders.takeLast(), m_pool));
+        SVN_ERR(editor.change_dir_prop(openFolderBatons.last(), "das-setup:test", value, m_pool));
+    while (!openFolderBatons.isEmpty())
+        SVN_ERR(editor.close_directory(openFolderBatons.takeLast(), m_pool));
     return SVN_NO_ERROR;
 }
 
@@ -241,11 +245,12 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
     if (isHttp) {
         m_relay = svnRelay(address, m_target.port);
         m_watchdog.emplace(m_run, [this] {
-            const bool mayAbort = m_phase != Phase::Reading;
-            m_relay->close(std::chrono::milliseconds(mayAbort ? kAbortReserveMs : 0));
+            const bool hasTrialCommitToAbort = m_phase != Phase::Reading;
+            m_relay->close(
+                std::chrono::milliseconds(hasTrialCommitToAbort ? kCommitAbortTimeMs : 0));
         });
     }
-    const QString folderSuffix = m_folder.isEmpty() ? QString() : u'/' + m_folder;
+    const QString folderSuffix = m_checkoutFolder.isEmpty() ? QString() : u'/' + m_checkoutFolder;
     const QByteArray url = ((isHttp ? m_target.url : m_tunnel.url()) + folderSuffix).toUtf8();
     const char *canonicalUrl = nullptr;
     const char *redirectUrl = nullptr;
@@ -278,40 +283,40 @@ bool SvnSession::readRepositoryInfo(SvnRepository &repository)
         repository.root.replace(0, repository.root.indexOf(u':'), m_target.scheme);
     repository.uuid = QString::fromUtf8(uuid);
     repository.revision = revision;
-    return moveToExistingFolder(repository);
+    return reparentToExistingFolder(repository);
 }
 
 bool SvnSession::listFolder(SvnRepository &repository)
 {
-    apr_hash_t *entries = nullptr;
-    if (!checkSvnResult(svn_ra_get_dir2(m_session, &entries, nullptr, nullptr, "",
+    apr_hash_t *folderEntries = nullptr;
+    if (!checkSvnResult(svn_ra_get_dir2(m_session, &folderEntries, nullptr, nullptr, "",
                                         svn_revnum_t(repository.revision), SVN_DIRENT_KIND,
                                         m_pool)))
         return false;
-    repository.hasFiles = repository.missingFolders.isEmpty() && apr_hash_count(entries) > 0;
+    repository.hasFiles = repository.missingFolders.isEmpty() && apr_hash_count(folderEntries) > 0;
     return true;
 }
 
 bool SvnSession::tryCommit(const SvnRepository &repository)
 {
     const svn_delta_editor_t *editor = nullptr;
-    void *edit = nullptr;
-    apr_hash_t *properties = apr_hash_make(m_pool);
-    svn_hash_sets(properties, SVN_PROP_REVISION_LOG,
+    void *editBaton = nullptr;
+    apr_hash_t *revisionProperties = apr_hash_make(m_pool);
+    svn_hash_sets(revisionProperties, SVN_PROP_REVISION_LOG,
                   svn_string_create("das-setup: connection test, never committed", m_pool));
     const auto onCommitted = [](const svn_commit_info_t *, void *, apr_pool_t *) -> svn_error_t * {
         return SVN_NO_ERROR;
     };
     m_phase = Phase::Committing;
     bool isCommitAllowed =
-        checkSvnResult(svn_ra_get_commit_editor3(m_session, &editor, &edit, properties, onCommitted,
-                                                 nullptr, nullptr, FALSE, m_pool)) &&
-        checkSvnResult(makeTrialChanges(*editor, edit, repository));
+        checkSvnResult(svn_ra_get_commit_editor3(m_session, &editor, &editBaton, revisionProperties,
+                                                 onCommitted, nullptr, nullptr, FALSE, m_pool)) &&
+        checkSvnResult(makeTrialCommitChanges(*editor, editBaton, repository));
     m_phase = Phase::Aborting;
     if (editor != nullptr) {
-        svn_error_t *const error = editor->abort_edit(edit, m_pool);
-        // The result of the abort decides whether commits are allowed, because svnserve reports
-        // errors of the trial commit only at this point.
+        svn_error_t *const error = editor->abort_edit(editBaton, m_pool);
+        // An error from aborting the trial commit means that the user may not commit. svnserve does
+        // not report a denied change earlier than this.
         if (isCommitAllowed)
             isCommitAllowed = checkSvnResult(error);
         else

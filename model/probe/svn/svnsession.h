@@ -86,13 +86,13 @@ private:
     bool checkSvnResult(svn_error_t *error);
     apr_hash_t *createConfiguration(bool forbidsBasicAuth);
     svn_ra_callbacks2_t *callbacks();
-    bool moveToExistingFolder(SvnRepository &repository);
-    svn_error_t *makeTrialChanges(const svn_delta_editor_t &editor, void *edit,
-                                  const SvnRepository &repository);
+    bool reparentToExistingFolder(SvnRepository &repository);
+    svn_error_t *makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
+                                        const SvnRepository &repository);
 
     ProbeRun &m_run;
     SvnTarget m_target;
-    QString m_folder;
+    QString m_checkoutFolder;
     SvnTunnel m_tunnel;
     SvnAuthState m_authState;
     std::atomic<Phase> m_phase = Phase::Reading;

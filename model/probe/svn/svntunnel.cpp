@@ -14,7 +14,7 @@ namespace das {
 
 struct SvnTunnel::Connection {
     ProbeSocket socket;
-    qint64 bytesLeft = kMaxSvnBytes;
+    qint64 bytesLeft = kMaxSvnConnectionBytes;
 
     static svn_error_t *readSome(void *baton, char *buffer, apr_size_t *size);
     static svn_error_t *writeAll(void *baton, const char *data, apr_size_t *size);
@@ -31,25 +31,25 @@ svn_error_t *toSvnError(const ProbeSocket &socket)
                             socket.fault(u"Subversion"_s).summary.toUtf8().constData());
 }
 
-svn_boolean_t isDasTunnel(void *, const char *name)
+svn_boolean_t matchesTunnelName(void *, const char *name)
 {
     return std::strcmp(name, kTunnelName) == 0 ? TRUE : FALSE;
 }
 
-constexpr qsizetype kMaxRelayedHeaderLength = qsizetype(16) * 1024;
+constexpr qsizetype kMaxConnectRequestBytes = qsizetype(16) * 1024;
 
 /// Responds to an HTTP CONNECT request from libsvn as a proxy would, and removes the request from
 /// the socket. Any other request stays in the socket to be forwarded. Returns false while more data
 /// is needed.
 bool handleConnectRequest(QTcpSocket &client)
 {
-    const QByteArray requestStart = client.peek(kMaxRelayedHeaderLength);
+    const QByteArray requestStart = client.peek(kMaxConnectRequestBytes);
     if (!requestStart.startsWith("CONNECT "))
         return requestStart.size() >= 8;
-    const qsizetype end = requestStart.indexOf("\r\n\r\n");
-    if (end < 0)
+    const qsizetype headerEnd = requestStart.indexOf("\r\n\r\n");
+    if (headerEnd < 0)
         return false;
-    client.skip(end + 4);
+    client.skip(headerEnd + 4);
     client.write("HTTP/1.1 200 Connection established\r\n\r\n");
     return true;
 }
@@ -61,16 +61,16 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
     QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
-        auto *connectionContext = new QObject(server);
-        const auto start = [client, server, connectionContext] {
+        auto *readyReadContext = new QObject(server);
+        const auto startForwarding = [client, server, readyReadContext] {
             if (!handleConnectRequest(*client))
                 return;
-            delete connectionContext;
-            forwardSocketData(client, server, kMaxSvnBytes);
-            forwardSocketData(server, client, kMaxSvnBytes);
+            delete readyReadContext;
+            forwardSocketData(client, server, kMaxSvnConnectionBytes);
+            forwardSocketData(server, client, kMaxSvnConnectionBytes);
         };
-        QObject::connect(client, &QTcpSocket::readyRead, connectionContext, start);
-        start();
+        QObject::connect(client, &QTcpSocket::readyRead, readyReadContext, startForwarding);
+        startForwarding();
     });
     server->connectToHost(address, quint16(port));
 }
@@ -122,7 +122,7 @@ QString SvnTunnel::url() const
 
 void SvnTunnel::install(svn_ra_callbacks2_t &callbacks)
 {
-    callbacks.check_tunnel_func = isDasTunnel;
+    callbacks.check_tunnel_func = matchesTunnelName;
     callbacks.open_tunnel_func = &SvnTunnel::open;
     callbacks.tunnel_baton = this;
 }

@@ -42,8 +42,8 @@ private:
     std::vector<std::unique_ptr<Connection>> m_connections;
 };
 
-/// Returns a local HTTP proxy that forwards all requests to one server. Because libsvn uses it as a
-/// proxy, requests keep the original host name, which certificates and virtual hosts need.
+/// Returns a local HTTP proxy that forwards all requests of libsvn to `address`. With a proxy, the
+/// URL keeps its host name, which certificate checks and virtual hosts need.
 std::unique_ptr<Relay> svnRelay(const QString &address, int port);
 
 } // namespace das

@@ -43,23 +43,23 @@ tl::unexpected<ProbeFault> unsupportedSchemeError(const QString &scheme)
 
 ProbeResult<SvnTarget> parseSvnUrl(const QString &url)
 {
-    const QUrl parsed(url, QUrl::StrictMode);
-    if (!parsed.isValid())
+    const QUrl parsedUrl(url, QUrl::StrictMode);
+    if (!parsedUrl.isValid())
         return invalidUrlError(Text::tr("The URL is not valid"));
-    const QString scheme = parsed.scheme();
+    const QString scheme = parsedUrl.scheme();
     if (defaultPort(scheme) == 0)
         return unsupportedSchemeError(scheme);
-    if (parsed.host().isEmpty())
+    if (parsedUrl.host().isEmpty())
         return invalidUrlError(Text::tr("The repository URL has no host"));
-    if (parsed.host() == "svnrepo.example.com"_L1)
+    if (parsedUrl.host() == "svnrepo.example.com"_L1)
         return invalidUrlError(Text::tr("This is the example URL of the product pack"));
-    const int port = parsed.port(defaultPort(scheme));
+    const int port = parsedUrl.port(defaultPort(scheme));
     if (port == 0)
         return invalidUrlError(Text::tr("The repository URL has the port 0"));
-    if (!parsed.userInfo().isEmpty())
+    if (!parsedUrl.userInfo().isEmpty())
         return invalidUrlError(Text::tr("The repository URL contains a user"),
                                Text::tr("Remove it. User and password have their own fields"));
-    return SvnTarget{scheme, parsed.host(), port, parsed.toString(QUrl::FullyEncoded)};
+    return SvnTarget{scheme, parsedUrl.host(), port, parsedUrl.toString(QUrl::FullyEncoded)};
 }
 
 QString superTenantFolder()

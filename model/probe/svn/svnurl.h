@@ -17,7 +17,7 @@ struct SvnTarget {
 
 /// The maximum amount of data accepted on one connection to a Subversion server. It limits memory
 /// use.
-inline constexpr qint64 kMaxSvnBytes = qint64(16) * 1024 * 1024;
+inline constexpr qint64 kMaxSvnConnectionBytes = qint64(16) * 1024 * 1024;
 
 /// Parses a repository URL. Fails if the URL is invalid or contains a user, or if the nodes cannot
 /// use it: svn+ssh, file, or the example URL in the original carbon.xml
