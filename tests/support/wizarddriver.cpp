@@ -15,7 +15,7 @@ namespace das::test {
 using namespace Qt::StringLiterals;
 
 void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
-                           const QString & /*folderKey*/, const PathCallback &answer)
+                           const QString & /*fileCategory*/, const PathCallback &answer)
 {
     shown.append(title);
     if (!path.isEmpty())
@@ -23,7 +23,7 @@ void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
 }
 
 void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
-                           const QString & /*folderKey*/, const QString & /*proposal*/,
+                           const QString & /*fileCategory*/, const QString & /*proposal*/,
                            const PathCallback &answer)
 {
     shown.append(title);
@@ -31,7 +31,7 @@ void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
         answer(path);
 }
 
-void FakeDialogs::chooseFolder(const QString &title, const QString & /*folderKey*/,
+void FakeDialogs::chooseFolder(const QString &title, const QString & /*fileCategory*/,
                                const PathCallback &answer)
 {
     shown.append(title);

@@ -20,11 +20,11 @@ class FakeDialogs : public Dialogs {
 public:
     FakeDialogs() : Dialogs(nullptr) {}
 
-    void openFile(const QString &title, const QString &filter, const QString &folderKey,
+    void openFile(const QString &title, const QString &filter, const QString &fileCategory,
                   const PathCallback &answer) override;
-    void saveFile(const QString &title, const QString &filter, const QString &folderKey,
+    void saveFile(const QString &title, const QString &filter, const QString &fileCategory,
                   const QString &proposal, const PathCallback &answer) override;
-    void chooseFolder(const QString &title, const QString &folderKey,
+    void chooseFolder(const QString &title, const QString &fileCategory,
                       const PathCallback &answer) override;
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;
     void ask(const QString &text, const QString &detail, const QString &yes, const QString &no,

@@ -84,9 +84,9 @@ private slots:
         QFETCH(const QPalette, palette);
         const QColor window = palette.color(QPalette::Window);
         const QColor base = palette.color(QPalette::Base);
-        QCOMPARE_GE(contrast(secondaryText(palette), window), 4.5);
-        QCOMPARE_GE(contrast(secondaryText(palette, QPalette::Base), base), 4.5);
-        QCOMPARE_GE(contrast(passedColour(palette), window), 4.5);
+        QCOMPARE_GE(contrast(secondaryTextColour(palette), window), 4.5);
+        QCOMPARE_GE(contrast(secondaryTextColour(palette, QPalette::Base), base), 4.5);
+        QCOMPARE_GE(contrast(successColour(palette), window), 4.5);
         for (const Severity severity : {Severity::Warning, Severity::Error, Severity::Hint}) {
             const QColor colour = severityColour(severity, palette);
             QCOMPARE_GE(contrast(colour, window), 4.5);

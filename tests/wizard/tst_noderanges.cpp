@@ -194,7 +194,7 @@ void TestNodeRanges::new_analyzer_gets_the_folder_of_the_others()
     onSameHost.id = u"analyzer2"_s;
     onSameHost.roles = Role::Analyzer;
     onSameHost.ip = first.ip;
-    deriveNames(plan, first, onSameHost);
+    fillNamesFromTemplate(plan, first, onSameHost);
     QCOMPARE(onSameHost.home, u"/home/analyzer2/das"_s);
 }
 

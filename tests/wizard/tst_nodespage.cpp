@@ -358,7 +358,7 @@ void TestNodesPage::views_share_the_selection()
 
 void TestNodesPage::database_column_is_shown_only_when_nodes_have_databases()
 {
-    table().setView(NodeView::NamesAndFolders);
+    table().setColumnSet(NodeColumnSet::NamesAndFolders);
     const auto isHidden = [this] { return table().isColumnHidden(int(NodeColumn::Database)); };
     QVERIFY(!isHidden());
     m_driver->session().update(u"x"_s, [](ClusterPlan &plan) {
@@ -376,7 +376,7 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
 {
     model().setData(model().cell(1, NodeColumn::Database), plan().nodes[0].database);
     QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusField(u"nodes/1/database"_s));
-    QCOMPARE(table().view(), NodeView::NamesAndFolders);
+    QCOMPARE(table().columnSet(), NodeColumnSet::NamesAndFolders);
     QCOMPARE(m_driver->find<QTabBar>(u"nodesViewTabs"_s)->currentIndex(), 1);
     QCOMPARE(table().currentIndex(), model().cell(1, NodeColumn::Database));
     QVERIFY(!m_driver->isNextEnabled());

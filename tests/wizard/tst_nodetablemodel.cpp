@@ -140,8 +140,8 @@ void TestNodeTableModel::issues_are_shown_in_their_cells()
     QVERIFY(port.data(Qt::AccessibleDescriptionRole).toString().contains("receiver1"_L1));
     QVERIFY(port.data(Qt::ToolTipRole).toString().contains("receiver1"_L1));
     QVERIFY(m_model->cell(1, NodeColumn::Address).data(NodeTableModel::SeverityRole).isValid());
-    QCOMPARE(m_model->worstSeverityIn(NodeView::RolesAndPorts), Severity::Error);
-    QVERIFY(m_model->worstSeverityIn(NodeView::NamesAndFolders) != Severity::Error);
+    QCOMPARE(m_model->worstSeverityIn(NodeColumnSet::RolesAndPorts), Severity::Error);
+    QVERIFY(m_model->worstSeverityIn(NodeColumnSet::NamesAndFolders) != Severity::Error);
     QCOMPARE(m_model->cellForKey(u"nodes/1/port"_s), port);
     QCOMPARE(m_model->cellForKey(u"nodes/4"_s), m_model->cell(4, NodeColumn::Id));
     QVERIFY(!m_model->cellForKey(u"nodes"_s).isValid());

@@ -28,7 +28,7 @@ private slots:
 private:
     QList<PastedNode> paste(const QString &text, bool updatesExistingNodes = true)
     {
-        NodePaste paste = analysePaste(m_plan, parseClipboardCells(text));
+        PastedTable paste = analysePaste(m_plan, parseClipboardCells(text));
         paste.updatesExistingNodes = paste.updatesExistingNodes && updatesExistingNodes;
         const QList<PastedNode> nodes =
             previewPastedNodes(m_plan, profileById(m_plan.product), paste);

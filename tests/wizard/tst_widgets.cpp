@@ -72,10 +72,10 @@ private slots:
     void fix_button_shortens_jar_paths_to_file_names()
     {
         QPushButton button;
-        setFixLabel(button, u"Use /home/a b/x.jar and /srv/y.jar"_s);
+        setFixButtonText(button, u"Use /home/a b/x.jar and /srv/y.jar"_s);
         QCOMPARE(button.text(), u"Use x.jar and y.jar"_s);
         QVERIFY(button.toolTip().contains("/srv/y.jar"_L1));
-        setFixLabel(button, u"Use /opt/das"_s);
+        setFixButtonText(button, u"Use /opt/das"_s);
         QCOMPARE(button.text(), u"Use /opt/das"_s);
     }
 
@@ -201,7 +201,7 @@ private slots:
         StripWindow under(0);
         under.session.update(u"x"_s,
                              [](ClusterPlan &plan) { plan.nodes[1].ip = plan.nodes[0].ip; });
-        QSignalSpy fixed(under.strip, &IssueStrip::fixed);
+        QSignalSpy fixed(under.strip, &IssueStrip::fixApplied);
         const QList<QPushButton *> buttons = under.strip->findChildren<QPushButton *>();
         QVERIFY(!buttons.isEmpty());
         const ClusterPlan before = under.session.plan();
@@ -222,7 +222,7 @@ private slots:
         });
         const auto buttons = [&] { return under.strip->findChildren<QPushButton *>(); };
         QCOMPARE(buttons().size(), 2);
-        QSignalSpy fixed(under.strip, &IssueStrip::fixed);
+        QSignalSpy fixed(under.strip, &IssueStrip::fixApplied);
         buttons().first()->setFocus();
         QTest::keyClick(under.window.windowHandle(), Qt::Key_Space);
         QTRY_COMPARE(buttons().size(), 1);

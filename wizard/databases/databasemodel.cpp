@@ -88,7 +88,7 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
         return column == ConnectionColumn || (row.hasLocationChoice && isEditable(row, column))
                    ? locationChoices(row)
                    : QStringList();
-    if (column == PasswordColumn && role == CellDelegate::SecretRole)
+    if (column == PasswordColumn && role == CellDelegate::IsPasswordRole)
         return true;
     if (column == PasswordColumn && role == Qt::EditRole)
         return QString(); // The editor starts empty, and the typed text replaces the password.

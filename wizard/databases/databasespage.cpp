@@ -75,7 +75,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     addHeaderButtons();
     body()->addWidget(m_tabs);
     m_form = addForm();
-    m_form->setIssueExclusion(&ServerRows::displaysIssue);
+    m_form->setIssueExclusionFilter(&ServerRows::displaysIssue);
     m_serverRows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addTable();

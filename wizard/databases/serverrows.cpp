@@ -123,7 +123,7 @@ void ServerRows::addServerRow()
     m_driverLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driverLabel, connectionKey("driverJar"_L1));
-    row->addIssueKey(connectionKey("driverClass"_L1), m_driverLabel);
+    row->showSettingIssuesAt(connectionKey("driverClass"_L1), m_driverLabel);
     QPushButton *chooseButton =
         row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     chooseButton->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
@@ -166,7 +166,7 @@ void ServerRows::addUrlRow()
     QLineEdit *url = m_urlRow->addLineEdit(
         {.fieldKey = connectionKey("url"_L1),
          .objectName = u"databaseUrlEdit"_s,
-         .width = kFullWidth,
+         .width = kNoWidthLimit,
          .placeholder = u"jdbc:mysql://db1,db2/{database}?useSSL=false"_s,
          .read =
              [this](const ClusterPlan &plan) {
@@ -184,7 +184,7 @@ void ServerRows::addUrlRow()
              [this](ClusterPlan &plan) {
                  clearRedundantUrl(connectionNamed(plan, m_connectionName));
              }});
-    m_urlRow->addIssueKey(connectionKey("urlOptions"_L1), url);
+    m_urlRow->showSettingIssuesAt(connectionKey("urlOptions"_L1), url);
     QPushButton *hostAndPortButton =
         m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
     connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::switchToHostAndPortFields);
@@ -198,11 +198,11 @@ void ServerRows::addCredentialRows()
         new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_userRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
-                        connectionKey("password"_L1), kUserWidth);
+                        connectionKey("password"_L1), kUserFieldChars);
     alignLabels(m_form, {m_hostRow->fieldForKey(connectionKey("port"_L1)), m_passwordFields[0]});
     m_passwordRow = m_form.addRow();
     m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
-                            connectionKey("password"_L1), kNameWidth);
+                            connectionKey("password"_L1), kNameFieldChars);
     m_passwordRow->addSecondaryText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 

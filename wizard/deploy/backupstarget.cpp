@@ -56,7 +56,7 @@ QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
             item->setToolTip(file.file.path);
         }
     }
-    followItemViewPalette(*files);
+    keepItemViewPaletteApplied(*files);
     QObject::connect(files, &QListWidget::currentRowChanged, diff, [diff, shown](int row) {
         const auto &[home, file] = shown[row];
         showRestoredFile(*diff, home, file);
@@ -89,7 +89,7 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
       m_restore(newButton({}, u"restoreButton"_s))
 {
     addFields();
-    connect(m_table, &PlanTable::chooseRequested, this, &BackupsTarget::toggleSelected);
+    connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelected);
     connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] { adopt(m_watcher.result()); });
 }

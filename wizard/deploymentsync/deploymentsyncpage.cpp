@@ -109,7 +109,7 @@ void DeploymentSyncPage::addSyncKindCards()
 void DeploymentSyncPage::addRepositoryRows()
 {
     FormRow *row = m_form->addRow();
-    row->addLineEdit({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kFullWidth});
+    row->addLineEdit({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kNoWidthLimit});
     m_svnWidgets.append(row);
 
     row = m_form->addRow();
@@ -117,10 +117,10 @@ void DeploymentSyncPage::addRepositoryRows()
     m_svnWidgets.append(row);
 
     row = m_form->addRow();
-    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserWidth});
+    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserFieldChars});
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
-                  u"svn/password"_s, kUserWidth);
+                  u"svn/password"_s, kUserFieldChars);
     addRememberCheck(*row, session(), kSvnPasswordName, u"svnRememberCheck"_s);
     m_svnWidgets.append(row);
 }
@@ -135,17 +135,18 @@ void DeploymentSyncPage::addJarRow()
          .addButtonAccessibleName = tr("Choose an SVN client library to add"),
          .help = tr("SVNKit and Trilead (jar files). Product packs do not include them.")});
     row->addField(tr("SVN client &libraries"), m_clientJarList, u"deploymentSync/clientJars"_s,
-                  kFullWidth, [this](const ClusterPlan &plan) {
+                  kNoWidthLimit, [this](const ClusterPlan &plan) {
                       m_clientJarList->setPaths(plan.deploymentSync.clientJars);
                   });
     row->setExplanation(tr("Without them, nothing is synchronized."));
     connect(m_clientJarList, &PathList::addRequested, this, &DeploymentSyncPage::addClientJar);
-    connect(m_clientJarList, &PathList::removed, this, [this](const QStringList &remainingJars) {
-        session().update(tr("removal of an SVN client library"),
-                         [&remainingJars](ClusterPlan &plan) {
-                             plan.deploymentSync.clientJars = remainingJars;
-                         });
-    });
+    connect(m_clientJarList, &PathList::pathsRemoved, this,
+            [this](const QStringList &remainingJars) {
+                session().update(tr("removal of an SVN client library"),
+                                 [&remainingJars](ClusterPlan &plan) {
+                                     plan.deploymentSync.clientJars = remainingJars;
+                                 });
+            });
     m_svnWidgets.append(row);
 }
 
@@ -154,7 +155,7 @@ void DeploymentSyncPage::addSvnCommitNodeRow()
     FormRow *row = m_form->addRow();
     row->addComboBox({.fieldKey = kSvnCommitNodeKey,
                       .objectName = u"committerBox"_s,
-                      .width = kUserWidth,
+                      .width = kUserFieldChars,
                       .choices = svnCommitNodeCandidates,
                       .read =
                           [](const ClusterPlan &plan) {

@@ -132,7 +132,7 @@ void EventStorePage::addQuorumRow()
     // Leave the user's text as typed while it lists the same hosts as the plan, so that reloading
     // the form does not reformat it during typing.
     m_quorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit, u"eventStore/zookeeperQuorum"_s,
-                          kFullWidth, [quorumEdit](const ClusterPlan &plan) {
+                          kNoWidthLimit, [quorumEdit](const ClusterPlan &plan) {
                               const QSignalBlocker blocker(quorumEdit);
                               const QStringList &hosts = plan.eventStore.zookeeperQuorum;
                               if (splitHostNames(quorumEdit->text()) != hosts)
@@ -156,10 +156,10 @@ void EventStorePage::addHBaseRows()
     m_hbaseMasterRow = m_form->addRow();
     m_hbaseMasterRow->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                    .objectName = u"hbaseMasterEdit"_s,
-                                   .width = kHostWidth,
+                                   .width = kHostFieldChars,
                                    .placeholder = u"hbase1.example.com:60000"_s});
     m_hdfsRow = m_form->addRow();
-    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostWidth});
+    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
     m_hdfsRow->addLineEdit(
         {u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidthChars});
     m_hdfsRow->setExplanation(tr("The folder where the Hadoop hosts keep HDFS data."));
@@ -169,7 +169,7 @@ void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
     m_databaseRow->addLineEdit(
-        {eventDatabase().nameKey(), u"eventStoreDatabaseEdit"_s, kHostWidth});
+        {eventDatabase().nameKey(), u"eventStoreDatabaseEdit"_s, kHostFieldChars});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }

@@ -24,8 +24,8 @@ QFont fontOf(const QWidget *widget)
     return widget != nullptr ? widget->font() : QApplication::font();
 }
 
-/// Returns `option` with a lighter Window colour. Fusion draws outlines in Window.darker(140),
-/// which is invisible in a dark palette.
+/// Returns `option` with a lighter Window colour, so that outlines are visible in a dark theme.
+/// The Fusion style computes the outline colour by darkening the Window colour.
 template <typename Option>
 Option withVisibleOutline(Option option)
 {
@@ -60,10 +60,11 @@ QString withBidiIsolates(const QString &text)
     // Remove the Unicode bidi isolate characters that translations put around arguments. Otherwise,
     // the words of a phrase such as "7611 Thrift" would be displayed in reverse order.
     static const QRegularExpression bidiIsolatePattern(u"[\u2066-\u2069]"_s);
-    const QString strippedText = QString(text).remove(bidiIsolatePattern);
-    return QString(strippedText)
-        .replace(leftToRightOnlyPattern.match(strippedText).hasMatch() ? leftToRightOnlyPattern
-                                                                       : leftToRightPhrasePattern,
+    const QString textWithoutIsolates = QString(text).remove(bidiIsolatePattern);
+    return QString(textWithoutIsolates)
+        .replace(leftToRightOnlyPattern.match(textWithoutIsolates).hasMatch()
+                     ? leftToRightOnlyPattern
+                     : leftToRightPhrasePattern,
                  bidiIsolateReplacement);
 }
 
@@ -111,12 +112,12 @@ bool AppStyle::needsOutline(const QStyleOption *option) const
     return option != nullptr && isDark(option->palette) && baseStyle()->name() == "fusion"_L1;
 }
 
-/// Returns whether Fusion is the base style and the widget has keyboard focus. Fusion draws no
-/// focus indicator for some widgets, so this style adds one.
+/// Returns whether this style must draw a focus frame around the widget. That is the case if the
+/// widget has keyboard focus and the base style is Fusion, which omits some focus frames.
 bool AppStyle::needsFocusFrame(const QStyleOption *option) const
 {
-    constexpr State kKeyboardFocus = State_HasFocus | State_KeyboardFocusChange;
-    return option != nullptr && (option->state & kKeyboardFocus) == kKeyboardFocus &&
+    constexpr State kKeyboardFocusFlags = State_HasFocus | State_KeyboardFocusChange;
+    return option != nullptr && (option->state & kKeyboardFocusFlags) == kKeyboardFocusFlags &&
            baseStyle()->name() == "fusion"_L1;
 }
 
@@ -126,14 +127,15 @@ void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *optio
     const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
     const bool isLineEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
-    const bool isIndicator = element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
+    const bool isCheckOrRadioIndicator =
+        element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
     if (isLineEdit && frame != nullptr && needsOutline(option)) {
-        const QStyleOptionFrame copy = withVisibleOutline(*frame);
-        return QProxyStyle::drawPrimitive(element, &copy, painter, widget);
+        const QStyleOptionFrame outlinedFrameOption = withVisibleOutline(*frame);
+        return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
     }
-    if (isIndicator && button != nullptr && needsOutline(option)) {
-        const QStyleOptionButton copy = withVisibleOutline(*button);
-        return QProxyStyle::drawPrimitive(element, &copy, painter, widget);
+    if (isCheckOrRadioIndicator && button != nullptr && needsOutline(option)) {
+        const QStyleOptionButton outlinedFrameOption = withVisibleOutline(*button);
+        return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
     }
     QProxyStyle::drawPrimitive(element, option, painter, widget);
     // Fusion draws a default button identically with and without focus, so add a focus frame.
@@ -147,9 +149,9 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
 {
     const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
     if (element == CE_ItemViewItem && item != nullptr) {
-        QStyleOptionViewItem copy(*item);
-        copy.text = withBidiIsolates(copy.text);
-        return QProxyStyle::drawControl(element, &copy, painter, widget);
+        QStyleOptionViewItem outlinedFrameOption(*item);
+        outlinedFrameOption.text = withBidiIsolates(outlinedFrameOption.text);
+        return QProxyStyle::drawControl(element, &outlinedFrameOption, painter, widget);
     }
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
     m_isDrawingRtlIconButton = element == CE_PushButtonLabel && button != nullptr &&
@@ -172,9 +174,9 @@ void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
     const QString displayText = withBidiIsolates(text);
     if ((flags & Qt::TextForceLeftToRight) != 0 && displayText.isRightToLeft()) {
         flags ^= int(Qt::TextForceLeftToRight) | int(Qt::TextForceRightToLeft);
-        constexpr int kLeftOrRight = int(Qt::AlignLeft) | int(Qt::AlignRight);
-        if ((flags & kLeftOrRight) != 0)
-            flags ^= kLeftOrRight;
+        constexpr int kLeftRightAlignmentMask = int(Qt::AlignLeft) | int(Qt::AlignRight);
+        if ((flags & kLeftRightAlignmentMask) != 0)
+            flags ^= kLeftRightAlignmentMask;
     }
     QProxyStyle::drawItemText(painter, rect, flags, palette, isEnabled, displayText, role);
 }
@@ -184,8 +186,8 @@ void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComp
 {
     const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
     if (control == CC_SpinBox && spinBox != nullptr && needsOutline(option)) {
-        const QStyleOptionSpinBox copy = withVisibleOutline(*spinBox);
-        return QProxyStyle::drawComplexControl(control, &copy, painter, widget);
+        const QStyleOptionSpinBox outlinedFrameOption = withVisibleOutline(*spinBox);
+        return QProxyStyle::drawComplexControl(control, &outlinedFrameOption, painter, widget);
     }
     QProxyStyle::drawComplexControl(control, option, painter, widget);
 }

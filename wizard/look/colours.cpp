@@ -6,7 +6,7 @@ namespace das {
 
 namespace {
 
-QColor lightOrDark(const QPalette &palette, QRgb light, QRgb dark)
+QColor colourForTheme(const QPalette &palette, QRgb light, QRgb dark)
 {
     return {isDark(palette) ? dark : light};
 }
@@ -27,13 +27,13 @@ bool isDark(const QPalette &palette)
     return palette.color(QPalette::Active, QPalette::Window).lightness() < 128;
 }
 
-QColor secondaryText(const QPalette &palette, QPalette::ColorRole background)
+QColor secondaryTextColour(const QPalette &palette, QPalette::ColorRole background)
 {
     return mixColours(palette.color(QPalette::Active, QPalette::WindowText),
                       palette.color(QPalette::Active, background), 0.27);
 }
 
-QColor hairline(const QPalette &palette, QPalette::ColorRole background)
+QColor hairlineColour(const QPalette &palette, QPalette::ColorRole background)
 {
     return mixColours(palette.color(QPalette::Active, background),
                       palette.color(QPalette::Active, QPalette::WindowText),
@@ -59,22 +59,22 @@ QColor checkBoxBorderColour(const QPalette &palette)
                       palette.color(QPalette::Active, QPalette::Text), 0.52);
 }
 
-QColor passedColour(const QPalette &palette)
+QColor successColour(const QPalette &palette)
 {
-    return lightOrDark(palette, 0x1a6b3c, 0x6fcf97);
+    return colourForTheme(palette, 0x1a6b3c, 0x6fcf97);
 }
 
 QColor severityColour(Severity severity, const QPalette &palette)
 {
     switch (severity) {
     case Severity::Warning:
-        return lightOrDark(palette, 0x8a5300, 0xf2b84b);
+        return colourForTheme(palette, 0x8a5300, 0xf2b84b);
     case Severity::Error:
-        return lightOrDark(palette, 0xb3261e, 0xff9a91);
+        return colourForTheme(palette, 0xb3261e, 0xff9a91);
     case Severity::Hint:
         break;
     }
-    return lightOrDark(palette, 0x1f5fa8, 0x7fb5f5);
+    return colourForTheme(palette, 0x1f5fa8, 0x7fb5f5);
 }
 
 QColor severityTint(Severity severity, const QPalette &palette)
@@ -87,37 +87,37 @@ QColor roleColour(Role role, const QPalette &palette)
 {
     switch (role) {
     case Role::Receiver:
-        return lightOrDark(palette, 0x2f6fb3, 0x6ca8e8);
+        return colourForTheme(palette, 0x2f6fb3, 0x6ca8e8);
     case Role::Analyzer:
-        return lightOrDark(palette, 0x7a4fb0, 0xb594e6);
+        return colourForTheme(palette, 0x7a4fb0, 0xb594e6);
     case Role::Indexer:
-        return lightOrDark(palette, 0x0f7b83, 0x4fc1c9);
+        return colourForTheme(palette, 0x0f7b83, 0x4fc1c9);
     case Role::Dashboard:
         break;
     }
-    return lightOrDark(palette, 0xa8487e, 0xe38bbb);
+    return colourForTheme(palette, 0xa8487e, 0xe38bbb);
 }
 
 QColor diffColour(DiffColour colour, const QPalette &palette)
 {
     switch (colour) {
     case DiffColour::AddedLine:
-        return lightOrDark(palette, 0xe3f5e9, 0x16352a);
+        return colourForTheme(palette, 0xe3f5e9, 0x16352a);
     case DiffColour::AddedWords:
-        return lightOrDark(palette, 0xaee3c0, 0x1f5c3d);
+        return colourForTheme(palette, 0xaee3c0, 0x1f5c3d);
     case DiffColour::RemovedLine:
-        return lightOrDark(palette, 0xfcebe9, 0x432524);
+        return colourForTheme(palette, 0xfcebe9, 0x432524);
     case DiffColour::RemovedWords:
         break;
     }
-    return lightOrDark(palette, 0xf5bdb8, 0x7a3732);
+    return colourForTheme(palette, 0xf5bdb8, 0x7a3732);
 }
 
 QPalette itemViewPalette(QPalette palette)
 {
-    const QColor tint = selectionTint(palette);
+    const QColor selectionColour = selectionTint(palette);
     for (const QPalette::ColorGroup group : {QPalette::Active, QPalette::Inactive}) {
-        palette.setColor(group, QPalette::Highlight, tint);
+        palette.setColor(group, QPalette::Highlight, selectionColour);
         palette.setColor(group, QPalette::HighlightedText, palette.color(group, QPalette::Text));
     }
     return palette;

@@ -13,13 +13,14 @@ namespace das {
 
 /// Interpolates linearly between two colours. A `ratio` of 0 yields `from` and 1 yields `to`.
 QColor mixColours(const QColor &from, const QColor &to, qreal ratio);
-/// Returns whether the lightness of the palette's Window colour is below 128.
+/// Returns whether `palette` is a dark theme: the lightness of its Window colour is below 128.
 bool isDark(const QPalette &palette);
 
 /// Returns the muted text colour for explanations, hints and counts on `background`.
-QColor secondaryText(const QPalette &palette, QPalette::ColorRole background = QPalette::Window);
+QColor secondaryTextColour(const QPalette &palette,
+                           QPalette::ColorRole background = QPalette::Window);
 /// Returns the colour of one-pixel separator lines and borders on `background`.
-QColor hairline(const QPalette &palette, QPalette::ColorRole background = QPalette::Window);
+QColor hairlineColour(const QPalette &palette, QPalette::ColorRole background = QPalette::Window);
 /// Returns the background colour of a selected row, the current step or a pressed button.
 QColor selectionTint(const QPalette &palette);
 QColor hoverTint(const QPalette &palette);
@@ -30,7 +31,7 @@ QColor checkBoxBorderColour(const QPalette &palette);
 /// colour is not the only cue.
 QColor severityColour(Severity severity, const QPalette &palette);
 /// Returns the green that marks a passed test or a completed step.
-QColor passedColour(const QPalette &palette);
+QColor successColour(const QPalette &palette);
 /// Returns the pale background colour for an issue of `severity`.
 QColor severityTint(Severity severity, const QPalette &palette);
 

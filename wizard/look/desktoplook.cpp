@@ -22,8 +22,8 @@ struct ColourScheme {
     QRgb highlight;
     QRgb link;
 };
-constexpr qreal kFixedPointSize = 10;
-const QString kColourSchemeKey = u"window/colours"_s;
+constexpr qreal kScreenshotFontPointSize = 10;
+const QString kColourSchemeSettingsKey = u"window/colours"_s;
 constexpr ColourScheme kLightScheme{0xeff0f1, 0x232629, 0xffffff, 0xf7f7f7,
                                     0xfcfcfc, 0x3daee9, 0x2980b9};
 constexpr ColourScheme kDarkScheme{0x2a2e32, 0xfcfcfc, 0x1b1e20, 0x232629,
@@ -66,21 +66,22 @@ void applyColourScheme(const QString &schemeName)
 
 void applyDesktopLook()
 {
-    const QString forcedScheme = qEnvironmentVariable("DAS_SETUP_PALETTE");
-    applyColourScheme(forcedScheme.isEmpty() ? savedColourScheme() : forcedScheme);
-    if (!forcedScheme.isEmpty())
-        QApplication::setFont(
-            scaledFont(QApplication::font(), kFixedPointSize / QApplication::font().pointSizeF()));
+    const QString schemeFromEnvironment = qEnvironmentVariable("DAS_SETUP_PALETTE");
+    applyColourScheme(schemeFromEnvironment.isEmpty() ? savedColourScheme()
+                                                      : schemeFromEnvironment);
+    if (!schemeFromEnvironment.isEmpty())
+        QApplication::setFont(scaledFont(
+            QApplication::font(), kScreenshotFontPointSize / QApplication::font().pointSizeF()));
 }
 
 QString savedColourScheme()
 {
-    return QSettings().value(kColourSchemeKey).toString();
+    return QSettings().value(kColourSchemeSettingsKey).toString();
 }
 
 void setColourScheme(const QString &schemeName)
 {
-    QSettings().setValue(kColourSchemeKey, schemeName);
+    QSettings().setValue(kColourSchemeSettingsKey, schemeName);
     applyColourScheme(schemeName);
 }
 

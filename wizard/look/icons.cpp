@@ -20,13 +20,13 @@ namespace {
 
 QByteArray readIconSvg(const QString &name)
 {
-    static const bool isInitialised = (initIconResource(), true);
-    Q_UNUSED(isInitialised)
+    static const bool isResourceInitialised = (initIconResource(), true);
+    Q_UNUSED(isResourceInitialised)
     return readFile(u":/das/icons/"_s + name + u".svg"_s).value_or(QByteArray());
 }
 
 /// Returns whether the icon must be flipped: forward and back arrows in a right-to-left layout.
-bool isMirrored(const QString &name)
+bool needsRtlMirroring(const QString &name)
 {
     return QApplication::isRightToLeft() &&
            (name == "chevronright"_L1 || name == "undo"_L1 || name == "redo"_L1);
@@ -40,13 +40,13 @@ QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &symb
     QPainter painter(&pixmap);
     QSvgRenderer(iconSvg(name, colour, symbolColour)).render(&painter);
     painter.end();
-    return isMirrored(name) ? pixmap.transformed(QTransform::fromScale(-1, 1)) : pixmap;
+    return needsRtlMirroring(name) ? pixmap.transformed(QTransform::fromScale(-1, 1)) : pixmap;
 }
 
 /// Reads the palette on each paint, so that an icon follows a change of the desktop's colours.
 class PaletteIconEngine : public QIconEngine {
 public:
-    explicit PaletteIconEngine(QString name) : m_name(std::move(name)) {}
+    explicit PaletteIconEngine(QString name) : m_iconName(std::move(name)) {}
 
     void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State state) override
     {
@@ -62,17 +62,17 @@ public:
     {
         const QPalette palette = QApplication::palette();
         const QColor window = palette.color(QPalette::Active, QPalette::Window);
-        QColor colour = iconColour(m_name, palette);
+        QColor colour = iconColour(m_iconName, palette);
         if (mode == QIcon::Disabled)
             colour = mixColours(colour, window, 0.62);
-        return iconPixmap(m_name, colour, palette.color(QPalette::Active, QPalette::Base), size,
+        return iconPixmap(m_iconName, colour, palette.color(QPalette::Active, QPalette::Base), size,
                           scale);
     }
     QIconEngine *clone() const override { return new PaletteIconEngine(*this); }
     bool isNull() override { return false; }
 
 private:
-    QString m_name;
+    QString m_iconName;
 };
 
 } // namespace
@@ -100,14 +100,15 @@ QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symb
                    QSize size, qreal devicePixelRatio)
 {
     const QSize pixelSize = (QSizeF(size) * devicePixelRatio).toSize();
-    const QString key = u"das/%1/%2/%3/%4x%5/%6"_s.arg(name, colour.name(), symbolColour.name())
-                            .arg(pixelSize.width())
-                            .arg(pixelSize.height())
-                            .arg(isMirrored(name));
+    const QString pixmapCacheKey =
+        u"das/%1/%2/%3/%4x%5/%6"_s.arg(name, colour.name(), symbolColour.name())
+            .arg(pixelSize.width())
+            .arg(pixelSize.height())
+            .arg(needsRtlMirroring(name));
     QPixmap pixmap;
-    if (!QPixmapCache::find(key, &pixmap)) {
+    if (!QPixmapCache::find(pixmapCacheKey, &pixmap)) {
         pixmap = renderIcon(name, colour, symbolColour, pixelSize);
-        QPixmapCache::insert(key, pixmap);
+        QPixmapCache::insert(pixmapCacheKey, pixmap);
     }
     pixmap.setDevicePixelRatio(devicePixelRatio);
     return pixmap;
@@ -116,7 +117,7 @@ QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symb
 QColor iconColour(const QString &name, const QPalette &palette)
 {
     if (name == "ok"_L1)
-        return passedColour(palette);
+        return successColour(palette);
     if (name == "error"_L1)
         return severityColour(Severity::Error, palette);
     if (name == "warning"_L1)
@@ -124,7 +125,7 @@ QColor iconColour(const QString &name, const QPalette &palette)
     if (name == "hint"_L1 || name == "running"_L1)
         return severityColour(Severity::Hint, palette);
     if (name == "todo"_L1 || name == "skipped"_L1 || name == "locked"_L1)
-        return secondaryText(palette);
+        return secondaryTextColour(palette);
     return palette.color(QPalette::Active, QPalette::ButtonText);
 }
 

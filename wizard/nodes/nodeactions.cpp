@@ -19,23 +19,23 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
       m_model(model),
       m_table(table),
       m_addNodeAction(createAction(tr("&Add node"), u"add"_s, u"addNode"_s, Qt::Key_Insert,
-                                   [this] { addNodeBelow(); })),
+                                   [this] { addNodeBelowSelection(); })),
       m_addByRangeAction(new QAction(icon(u"range"_s), tr("Add by &range..."), this)),
       m_duplicateAction(
           createAction(tr("Duplicate the selected nodes"), u"duplicate"_s, u"duplicateNodes"_s,
                        QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_D),
-                       [this] { duplicateSelected(); })),
+                       [this] { duplicateSelectedNodes(); })),
       m_removeAction(createAction(tr("Remove the selected nodes"), u"remove"_s, u"removeNodes"_s,
-                                  Qt::Key_Delete, [this] { removeSelected(); })),
+                                  Qt::Key_Delete, [this] { removeSelectedNodes(); })),
       m_moveUpAction(createAction(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
                                   QKeyCombination(Qt::AltModifier, Qt::Key_Up),
-                                  [this] { moveSelected(-1); })),
+                                  [this] { moveSelectedNodes(-1); })),
       m_moveDownAction(createAction(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
                                     QKeyCombination(Qt::AltModifier, Qt::Key_Down),
-                                    [this] { moveSelected(1); })),
-      m_fillAction(createAction(tr("Fill series"), u"fill"_s, u"fillDown"_s,
-                                QKeyCombination(Qt::ControlModifier, Qt::Key_D),
-                                [this] { fillDown(false); })),
+                                    [this] { moveSelectedNodes(1); })),
+      m_fillSeriesAction(createAction(tr("Fill series"), u"fill"_s, u"fillDown"_s,
+                                      QKeyCombination(Qt::ControlModifier, Qt::Key_D),
+                                      [this] { fillDown(false); })),
       m_pasteAction(createAction(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
                                  [this] { paste(); }))
 {
@@ -61,10 +61,11 @@ QAction *NodeActions::createAction(const QString &text, const QString &iconName,
     auto *action = new QAction(icon(iconName), text, this);
     action->setObjectName(objectName);
     action->setShortcut(shortcut);
-    // The shortcuts apply only to the table, because the same keys edit text in a line edit.
+    // Limit the shortcut to the table, so that keys such as Delete still edit text in line edits.
     action->setShortcutContext(Qt::WidgetShortcut);
-    const QString plainText = withoutMnemonic(text);
-    action->setToolTip(u"%1 (%2)"_s.arg(plainText, shortcut.toString(QKeySequence::NativeText)));
+    const QString textWithoutMnemonic = withoutMnemonic(text);
+    action->setToolTip(
+        u"%1 (%2)"_s.arg(textWithoutMnemonic, shortcut.toString(QKeySequence::NativeText)));
     m_table.addAction(action);
     connect(action, &QAction::triggered, this, handler);
     return action;
@@ -78,16 +79,16 @@ void NodeActions::updateEnabledState()
     m_removeAction->setEnabled(count > 0);
     m_moveUpAction->setEnabled(count > 0 && rows.last() >= count);
     m_moveDownAction->setEnabled(count > 0 && rows.first() < m_model.rowCount() - count);
-    m_fillAction->setEnabled(count > 1);
+    m_fillSeriesAction->setEnabled(count > 1);
 }
 
-void NodeActions::addNodeBelow()
+void NodeActions::addNodeBelowSelection()
 {
     const QList<int> rows = m_table.selectedRows();
-    const int anchorRow = rows.isEmpty() ? -1 : rows.last();
+    const int lastSelectedRow = rows.isEmpty() ? -1 : rows.last();
     int addedRow = -1;
     m_session.update(tr("add node"), [&](ClusterPlan &plan) {
-        addedRow = addNode(plan, m_session.profile(), anchorRow);
+        addedRow = addNode(plan, m_session.profile(), lastSelectedRow);
     });
     m_table.setFocus(Qt::OtherFocusReason);
     m_table.goToCell(m_model.cell(addedRow, NodeColumn::Address));
@@ -96,18 +97,18 @@ void NodeActions::addNodeBelow()
 void NodeActions::addNodes(const QList<NodePlan> &nodes)
 {
     m_table.setFocus(Qt::OtherFocusReason);
-    const int first = m_model.rowCount();
+    const int firstNewRow = m_model.rowCount();
     const auto count = static_cast<int>(nodes.size());
     if (count == 0)
         return;
     m_session.update(tr("add %n nodes", nullptr, count),
                      [&nodes](ClusterPlan &plan) { plan.nodes += nodes; });
     QList<int> rows(count);
-    std::iota(rows.begin(), rows.end(), first);
+    std::iota(rows.begin(), rows.end(), firstNewRow);
     m_table.selectRows(rows);
 }
 
-void NodeActions::duplicateSelected()
+void NodeActions::duplicateSelectedNodes()
 {
     const QList<int> rows = m_table.selectedRows();
     const auto count = static_cast<int>(rows.size());
@@ -118,7 +119,7 @@ void NodeActions::duplicateSelected()
     m_table.selectRows(addedRows);
 }
 
-void NodeActions::removeSelected()
+void NodeActions::removeSelectedNodes()
 {
     const QList<int> rows = m_table.selectedRows();
     if (rows.isEmpty())
@@ -132,7 +133,7 @@ void NodeActions::removeSelected()
     updateEnabledState();
 }
 
-void NodeActions::moveSelected(int direction)
+void NodeActions::moveSelectedNodes(int direction)
 {
     const QList<int> rows = m_table.selectedRows();
     if (rows.isEmpty())
@@ -153,21 +154,22 @@ void NodeActions::moveRow(int from, int to)
     m_table.selectRows({to});
 }
 
-void NodeActions::fillDown(bool copyOnly)
+void NodeActions::fillDown(bool copyWithoutIncrement)
 {
     const QList<int> rows = m_table.selectedRows();
     const NodeColumn column = m_table.currentColumn();
     if (rows.size() > 1)
-        m_session.update(tr("fill series"),
-                         [&](ClusterPlan &plan) { das::fillDown(plan, rows, column, copyOnly); });
+        m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
+            das::fillDown(plan, rows, column, copyWithoutIncrement);
+        });
 }
 
 void NodeActions::paste()
 {
     const QList<QStringList> cells = parseClipboardCells(QApplication::clipboard()->text());
-    const bool isOneValue = cells.size() == 1 && cells.first().size() == 1;
+    const bool isSingleCell = cells.size() == 1 && cells.first().size() == 1;
     NodePlan scratchNode;
-    if (isOneValue && m_table.currentIndex().isValid() &&
+    if (isSingleCell && m_table.currentIndex().isValid() &&
         !setCellText(scratchNode, m_table.currentColumn(), cells.first().first()))
         applyTypedText(m_table.currentIndex().row(), m_table.currentColumn(),
                        cells.first().first());
@@ -192,7 +194,7 @@ void NodeActions::copy()
 
 void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text)
 {
-    const QList<int> rows = affectedRows(row);
+    const QList<int> rows = rowsAffectedByEdit(row);
     m_session.update(undoTextFor(rows),
                      [&](ClusterPlan &plan) { setCells(plan, rows, column, text); });
 }
@@ -202,13 +204,13 @@ void NodeActions::toggleRole(int row, NodeColumn column)
     const std::optional<Role> role = roleOf(column);
     if (!role)
         return;
-    const QList<int> rows = affectedRows(row);
+    const QList<int> rows = rowsAffectedByEdit(row);
     const bool hasRole = !m_session.plan().nodes[row].roles.testFlag(*role);
     m_session.update(undoTextFor(rows),
                      [&](ClusterPlan &plan) { setRole(plan, rows, *role, hasRole); });
 }
 
-QList<int> NodeActions::affectedRows(int row) const
+QList<int> NodeActions::rowsAffectedByEdit(int row) const
 {
     const QList<int> rows = m_table.selectedRows();
     return rows.contains(row) ? rows : QList<int>{row};

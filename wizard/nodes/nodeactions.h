@@ -25,18 +25,18 @@ public:
     QAction *addNodeAction() const { return m_addNodeAction; }
     QAction *addByRangeAction() const { return m_addByRangeAction; }
     /// Returns the actions that work on the selected rows: duplicate, remove, move up and down.
-    QList<QAction *> rowActions() const
+    QList<QAction *> selectedRowActions() const
     {
         return {m_duplicateAction, m_removeAction, m_moveUpAction, m_moveDownAction};
     }
-    QAction *fillAction() const { return m_fillAction; }
+    QAction *fillSeriesAction() const { return m_fillSeriesAction; }
     QAction *pasteAction() const { return m_pasteAction; }
 
     /// Appends `nodes` to the plan and selects their rows.
     void addNodes(const QList<NodePlan> &nodes);
     /// Fills the current column of the selected rows, starting from the first selected row. Names,
-    /// addresses and numbers are incremented unless `copyOnly` is true.
-    void fillDown(bool copyOnly);
+    /// addresses and numbers are incremented unless `copyWithoutIncrement` is true.
+    void fillDown(bool copyWithoutIncrement);
     void applyPastedNodes(const QList<PastedNode> &nodes);
     void updateEnabledState();
 
@@ -48,11 +48,11 @@ signals:
 private:
     QAction *createAction(const QString &text, const QString &iconName, const QString &objectName,
                           const QKeySequence &shortcut, const std::function<void()> &handler);
-    void addNodeBelow();
-    void duplicateSelected();
-    void removeSelected();
+    void addNodeBelowSelection();
+    void duplicateSelectedNodes();
+    void removeSelectedNodes();
     /// Moves the selected rows up by one row if `direction` is -1, or down if it is 1.
-    void moveSelected(int direction);
+    void moveSelectedNodes(int direction);
     void paste();
     void copy();
     void moveRow(int from, int to);
@@ -60,7 +60,7 @@ private:
     void toggleRole(int row, NodeColumn column);
     /// Returns the rows to which an edit in `row` applies: all selected rows if `row` is selected,
     /// otherwise only `row`.
-    QList<int> affectedRows(int row) const;
+    QList<int> rowsAffectedByEdit(int row) const;
     QString undoTextFor(const QList<int> &rows) const;
 
     PlanSession &m_session;
@@ -72,7 +72,7 @@ private:
     QAction *m_removeAction;
     QAction *m_moveUpAction;
     QAction *m_moveDownAction;
-    QAction *m_fillAction;
+    QAction *m_fillSeriesAction;
     QAction *m_pasteAction;
 };
 

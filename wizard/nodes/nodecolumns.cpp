@@ -11,7 +11,8 @@ namespace das {
 namespace {
 
 struct ColumnInfo {
-    /// The key of the node setting that the column edits. Empty for the HTTPS column.
+    /// The plan file's key for the node setting in this column, such as "port". Empty for the HTTPS
+    /// column, whose value is computed.
     QLatin1StringView key;
     /// A typical long value, used to size the column.
     const char *sampleText = "";
@@ -56,8 +57,9 @@ const ColumnInfo &columnInfo(NodeColumn column)
     return kColumnInfos.at(static_cast<std::size_t>(column));
 }
 
-/// Returns the node setting that the column edits, or nullptr for the role and HTTPS columns.
-const Setting *settingOf(NodeColumn column)
+/// Returns the description (label, help text and accessor) of the node setting in `column`. Returns
+/// nullptr for the role columns and the computed HTTPS column.
+const Setting *settingForColumn(NodeColumn column)
 {
     const std::span<const Setting> settings = settingsOf(NodePlan());
     return columnInfo(column).title != nullptr
@@ -67,14 +69,14 @@ const Setting *settingOf(NodeColumn column)
 
 const char *englishTitle(NodeColumn column)
 {
-    const Setting *setting = settingOf(column);
+    const Setting *setting = settingForColumn(column);
     return setting == nullptr ? columnInfo(column).title : setting->label;
 }
 
 /// Returns the node's value in the column, or an invalid QVariant for the role and HTTPS columns.
 QVariant cellValue(const NodePlan &node, NodeColumn column)
 {
-    const Setting *setting = settingOf(column);
+    const Setting *setting = settingForColumn(column);
     return setting == nullptr ? QVariant() : setting->accessor.read(&node);
 }
 
@@ -82,24 +84,24 @@ QVariant cellValue(const NodePlan &node, NodeColumn column)
 /// if the text is not recognized.
 std::optional<bool> parseCheckState(const QString &text)
 {
-    const QString word = text.trimmed().toLower();
-    static const QStringList checkedWords{u"yes"_s, u"true"_s,   u"x"_s,     u"1"_s,
-                                          u"on"_s,  u"\u2713"_s, u"\u2714"_s};
-    static const QStringList uncheckedWords{QString(), u"no"_s,  u"false"_s,
-                                            u"0"_s,    u"off"_s, u"-"_s};
-    if (checkedWords.contains(word))
+    const QString lowerCaseText = text.trimmed().toLower();
+    static const QStringList wordsMeaningTrue{u"yes"_s, u"true"_s,   u"x"_s,     u"1"_s,
+                                              u"on"_s,  u"\u2713"_s, u"\u2714"_s};
+    static const QStringList wordsMeaningFalse{QString(), u"no"_s,  u"false"_s,
+                                               u"0"_s,    u"off"_s, u"-"_s};
+    if (wordsMeaningTrue.contains(lowerCaseText))
         return true;
-    if (uncheckedWords.contains(word))
+    if (wordsMeaningFalse.contains(lowerCaseText))
         return false;
     return std::nullopt;
 }
 
 } // namespace
 
-QList<NodeColumn> columnsOf(NodeView view)
+QList<NodeColumn> columnsInSet(NodeColumnSet columnSet)
 {
     using enum NodeColumn;
-    if (view == NodeView::NamesAndFolders)
+    if (columnSet == NodeColumnSet::NamesAndFolders)
         return {Id, HostName, ManagementHostName, Database, Home, HeapSize, TemplateNodeId};
     return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, Offset, Https};
 }
@@ -111,7 +113,7 @@ QString columnTitle(NodeColumn column)
 
 QString columnHelp(NodeColumn column)
 {
-    const Setting *setting = settingOf(column);
+    const Setting *setting = settingForColumn(column);
     return Text::tr(setting == nullptr ? columnInfo(column).help : setting->help);
 }
 
@@ -153,7 +155,7 @@ bool isNumberColumn(NodeColumn column)
     return cellValue({}, column).typeId() == QMetaType::Int || column == NodeColumn::Https;
 }
 
-bool isNameColumn(NodeColumn column)
+bool isNameOrPathColumn(NodeColumn column)
 {
     return cellValue({}, column).typeId() == QMetaType::QString && column != NodeColumn::Address &&
            column != NodeColumn::TemplateNodeId && column != NodeColumn::HeapSize;
@@ -167,7 +169,7 @@ QString cellText(const NodePlan &node, NodeColumn column)
 
 std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QString &text)
 {
-    if (const Setting *setting = settingOf(column)) {
+    if (const Setting *setting = settingForColumn(column)) {
         const QVariant value =
             valueFromText(text.trimmed(), {{}, setting, setting->accessor.read(&node)});
         if (!value.isValid())

@@ -35,10 +35,10 @@ inline constexpr int kNodeColumnCount = 15;
 
 /// The sets of columns that the node table can show. Splitting the columns into two tabs avoids
 /// horizontal scrolling.
-enum class NodeView : quint8 { RolesAndPorts, NamesAndFolders };
+enum class NodeColumnSet : quint8 { RolesAndPorts, NamesAndFolders };
 
-/// Returns the columns of `view` in display order.
-QList<NodeColumn> columnsOf(NodeView view);
+/// Returns the columns of `columnSet` in display order.
+QList<NodeColumn> columnsInSet(NodeColumnSet columnSet);
 
 /// Returns the translated column header, such as "Cluster port".
 QString columnTitle(NodeColumn column);
@@ -59,7 +59,7 @@ std::optional<Role> roleOf(NodeColumn column);
 bool isNumberColumn(NodeColumn column);
 /// Returns whether the column holds a name or path that is incremented when several rows are
 /// filled at once.
-bool isNameColumn(NodeColumn column);
+bool isNameOrPathColumn(NodeColumn column);
 
 /// Returns the text of the node's cell. A role column yields "yes" or an empty string, and the
 /// computed HTTPS column yields an empty string.

@@ -18,7 +18,8 @@ namespace das {
 namespace {
 
 constexpr int kFocusFrameWidth = 2;
-/// The check mark is drawn on a square grid of this size, as in resources/icons/ok.svg.
+/// The width and height of the coordinate system in which the check mark's points are given. The
+/// points match those of resources/icons/ok.svg.
 constexpr qreal kCheckMarkGridSize = 16;
 
 std::optional<Severity> severityOf(const QModelIndex &index)
@@ -37,14 +38,15 @@ int iconSize(const QFont &font)
 /// Returns the background colour of a cell, tinted for an error or warning and for the selection.
 QColor cellBackground(const QStyleOptionViewItem &option, std::optional<Severity> severity)
 {
-    const bool isAlternate = option.features.testFlag(QStyleOptionViewItem::Alternate);
+    const bool isAlternateRow = option.features.testFlag(QStyleOptionViewItem::Alternate);
     QColor colour = option.palette.color(QPalette::Active,
-                                         isAlternate ? QPalette::AlternateBase : QPalette::Base);
+                                         isAlternateRow ? QPalette::AlternateBase : QPalette::Base);
     if (severity && *severity != Severity::Hint)
         colour = severityTint(*severity, option.palette);
     if (option.state.testFlag(QStyle::State_Selected)) {
-        const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
-        colour = mixColours(colour, accent, isDark(option.palette) ? 0.30 : 0.16);
+        const QColor accentColour =
+            QApplication::palette().color(QPalette::Active, QPalette::Highlight);
+        colour = mixColours(colour, accentColour, isDark(option.palette) ? 0.30 : 0.16);
     }
     return colour;
 }
@@ -69,13 +71,14 @@ QRect paintIssueIcon(QPainter *painter, const QStyleOptionViewItem &option, Seve
 void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn column,
                const QRect &rect)
 {
-    const bool isComputed = column == NodeColumn::Https;
+    const bool isComputedColumn = column == NodeColumn::Https;
     painter->setFont(option.font);
-    painter->setPen(isComputed ? secondaryText(option.palette, QPalette::Base)
-                               : option.palette.color(QPalette::Text));
-    const Qt::TextElideMode elide = column == NodeColumn::Home ? Qt::ElideMiddle : Qt::ElideRight;
+    painter->setPen(isComputedColumn ? secondaryTextColour(option.palette, QPalette::Base)
+                                     : option.palette.color(QPalette::Text));
+    const Qt::TextElideMode elideMode =
+        column == NodeColumn::Home ? Qt::ElideMiddle : Qt::ElideRight;
     const QString text =
-        withBidiIsolates(option.fontMetrics.elidedText(option.text, elide, rect.width()));
+        withBidiIsolates(option.fontMetrics.elidedText(option.text, elideMode, rect.width()));
     const Qt::Alignment alignment =
         QStyle::visualAlignment(option.direction, option.displayAlignment);
     painter->drawText(rect, static_cast<int>(alignment) | Qt::TextSingleLine, text);
@@ -86,33 +89,34 @@ void paintRoleCheckBox(QPainter *painter, const QStyleOptionViewItem &option, Ro
                        bool isChecked)
 {
     const int size = iconSize(option.font);
-    const QRectF box =
+    const QRectF checkBoxRect =
         QRectF(QStyle::alignedRect(option.direction, Qt::AlignCenter, {size, size}, option.rect))
             .adjusted(0.5, 0.5, -0.5, -0.5);
-    const qreal radius = Grid(option.font).lines(1.0 / 5);
+    const qreal cornerRadius = Grid(option.font).lines(1.0 / 5);
     painter->setRenderHint(QPainter::Antialiasing);
-    const QColor base = option.palette.color(QPalette::Base);
+    const QColor baseColour = option.palette.color(QPalette::Base);
     if (!isChecked) {
         painter->setPen(checkBoxBorderColour(option.palette));
-        painter->setBrush(base);
-        painter->drawRoundedRect(box, radius, radius);
+        painter->setBrush(baseColour);
+        painter->drawRoundedRect(checkBoxRect, cornerRadius, cornerRadius);
         return;
     }
     const QColor colour = roleColour(role, option.palette);
     painter->setPen(colour);
     painter->setBrush(colour);
-    painter->drawRoundedRect(box, radius, radius);
-    QPainterPath checkMark;
-    const auto gridPoint = [&box](qreal x, qreal y) {
-        return box.topLeft() + QPointF(x * box.width(), y * box.height()) / kCheckMarkGridSize;
+    painter->drawRoundedRect(checkBoxRect, cornerRadius, cornerRadius);
+    QPainterPath checkMarkPath;
+    const auto checkMarkPoint = [&checkBoxRect](qreal x, qreal y) {
+        return checkBoxRect.topLeft() +
+               QPointF(x * checkBoxRect.width(), y * checkBoxRect.height()) / kCheckMarkGridSize;
     };
-    checkMark.moveTo(gridPoint(3.7, 8.3));
-    checkMark.lineTo(gridPoint(6.6, 11.2));
-    checkMark.lineTo(gridPoint(12.3, 5.2));
+    checkMarkPath.moveTo(checkMarkPoint(3.7, 8.3));
+    checkMarkPath.lineTo(checkMarkPoint(6.6, 11.2));
+    checkMarkPath.lineTo(checkMarkPoint(12.3, 5.2));
     painter->setBrush(Qt::NoBrush);
-    painter->setPen(QPen(base, box.width() / kCheckMarkGridSize * 2, Qt::SolidLine, Qt::RoundCap,
-                         Qt::RoundJoin));
-    painter->drawPath(checkMark);
+    painter->setPen(QPen(baseColour, checkBoxRect.width() / kCheckMarkGridSize * 2, Qt::SolidLine,
+                         Qt::RoundCap, Qt::RoundJoin));
+    painter->drawPath(checkMarkPath);
 }
 
 } // namespace
@@ -125,30 +129,32 @@ int NodeDelegate::issueIconWidth(const QFont &font)
 void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                          const QModelIndex &index) const
 {
-    QStyleOptionViewItem cell(option);
-    initStyleOption(&cell, index);
-    cell.palette.setCurrentColorGroup(QPalette::Active);
+    QStyleOptionViewItem cellOption(option);
+    initStyleOption(&cellOption, index);
+    cellOption.palette.setCurrentColorGroup(QPalette::Active);
     const std::optional<Severity> severity = severityOf(index);
     painter->save();
-    painter->fillRect(cell.rect, cellBackground(cell, severity));
-    const int margin = Grid(cell.font).lines(1.0 / 3) + 1;
-    QRect rect = cell.rect.adjusted(margin, 0, -margin, 0);
+    painter->fillRect(cellOption.rect, cellBackground(cellOption, severity));
+    const int margin = Grid(cellOption.font).lines(1.0 / 3) + 1;
+    QRect rect = cellOption.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    // An issue about a node's roles marks all four role cells, but only the last shows the icon.
+    // An issue about a node's roles tints all four role cells. Show the issue icon only once, in
+    // the Dashboard cell.
     const std::optional<Role> role = roleOf(column);
     if (severity && (!role || column == NodeColumn::Dashboard))
-        rect = paintIssueIcon(painter, cell, *severity, rect);
+        rect = paintIssueIcon(painter, cellOption, *severity, rect);
     if (role)
-        paintRoleCheckBox(painter, cell, *role,
+        paintRoleCheckBox(painter, cellOption, *role,
                           index.data(Qt::CheckStateRole).toInt() == Qt::Checked);
     else
-        paintText(painter, cell, column, rect);
-    if (cell.state.testFlag(QStyle::State_HasFocus)) {
-        const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
+        paintText(painter, cellOption, column, rect);
+    if (cellOption.state.testFlag(QStyle::State_HasFocus)) {
+        const QColor accentColour =
+            QApplication::palette().color(QPalette::Active, QPalette::Highlight);
         painter->setPen(
-            QPen(accent, kFocusFrameWidth, Qt::SolidLine, Qt::SquareCap, Qt::MiterJoin));
+            QPen(accentColour, kFocusFrameWidth, Qt::SolidLine, Qt::SquareCap, Qt::MiterJoin));
         painter->setBrush(Qt::NoBrush);
-        painter->drawRect(cell.rect.adjusted(1, 1, -1, -1));
+        painter->drawRect(cellOption.rect.adjusted(1, 1, -1, -1));
     }
     painter->restore();
 }
@@ -157,33 +163,33 @@ QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
                                     const QModelIndex &index) const
 {
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    auto *edit = new QLineEdit(parent);
-    edit->setObjectName(u"nodeCellEdit"_s);
-    edit->setAccessibleName(columnTitle(column));
-    edit->setAutoFillBackground(true);
+    auto *lineEdit = new QLineEdit(parent);
+    lineEdit->setObjectName(u"nodeCellEdit"_s);
+    lineEdit->setAccessibleName(columnTitle(column));
+    lineEdit->setAutoFillBackground(true);
     if (isNumberColumn(column)) {
         // Accept numbers that are out of range, so that validation can explain the valid range.
-        static const QRegularExpression digits(u"[0-9]{0,6}"_s);
-        edit->setValidator(new QRegularExpressionValidator(digits, edit));
-        edit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+        static const QRegularExpression digitsPattern(u"[0-9]{0,6}"_s);
+        lineEdit->setValidator(new QRegularExpressionValidator(digitsPattern, lineEdit));
+        lineEdit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     }
-    return edit;
+    return lineEdit;
 }
 
 void NodeDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
 {
-    auto *edit = qobject_cast<QLineEdit *>(editor);
+    auto *lineEdit = qobject_cast<QLineEdit *>(editor);
     // Qt calls this function again when the model changes. Keep the text that the user has typed.
-    if (edit != nullptr && !edit->isModified())
-        edit->setText(index.data(Qt::EditRole).toString());
+    if (lineEdit != nullptr && !lineEdit->isModified())
+        lineEdit->setText(index.data(Qt::EditRole).toString());
 }
 
 void NodeDelegate::setModelData(QWidget *editor, QAbstractItemModel * /*model*/,
                                 const QModelIndex &index) const
 {
-    const auto *edit = qobject_cast<const QLineEdit *>(editor);
-    if (edit != nullptr && edit->isModified())
-        emit textEdited(index.row(), NodeTableModel::columnAt(index.column()), edit->text());
+    const auto *lineEdit = qobject_cast<const QLineEdit *>(editor);
+    if (lineEdit != nullptr && lineEdit->isModified())
+        emit textEdited(index.row(), NodeTableModel::columnAt(index.column()), lineEdit->text());
 }
 
 void NodeDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
@@ -200,10 +206,11 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
         return false;
     switch (event->type()) {
     case QEvent::MouseButtonRelease: {
-        const auto *mouse = static_cast<const QMouseEvent *>(event);
-        const bool isPlainClick = mouse->button() == Qt::LeftButton &&
-                                  !(mouse->modifiers() & (Qt::ShiftModifier | Qt::ControlModifier));
-        if (!isPlainClick || !option.rect.contains(mouse->position().toPoint()))
+        const auto *mouseEvent = static_cast<const QMouseEvent *>(event);
+        const bool isUnmodifiedLeftClick =
+            mouseEvent->button() == Qt::LeftButton &&
+            !(mouseEvent->modifiers() & (Qt::ShiftModifier | Qt::ControlModifier));
+        if (!isUnmodifiedLeftClick || !option.rect.contains(mouseEvent->position().toPoint()))
             return false;
         break;
     }

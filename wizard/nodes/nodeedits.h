@@ -16,8 +16,9 @@ namespace das {
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
 void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are
-/// incremented from row to row unless `copyOnly` is true.
-void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool copyOnly);
+/// incremented from row to row unless `copyWithoutIncrement` is true.
+void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
+              bool copyWithoutIncrement);
 
 /// Inserts a node modelled on the node in `row` directly below that row, and returns the new row.
 /// If `row` is out of range, the new node is modelled on the last node and appended.
@@ -33,9 +34,9 @@ void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction);
 /// The input of the "Add by range" popover, with all range patterns expanded.
 struct RangeRequest {
     QStringList addresses;
-    /// The node IDs. If empty, they are taken from the host names or numbered automatically.
+    /// The IDs of the new nodes. If empty, IDs come from the host names or are numbered.
     QStringList names;
-    /// The host names. If empty, they follow the naming pattern of an existing node.
+    /// The host names of the new nodes. If empty, the names are modelled on an existing node's.
     QStringList hostNames;
     Roles roles;
 };

@@ -31,22 +31,23 @@ QString readQuotedCell(const QString &text, qsizetype &position)
     return cellContent;
 }
 
-std::optional<PasteTarget> targetForTitle(const QString &title)
+std::optional<PasteTarget> pasteTargetForHeader(const QString &title)
 {
     // Common spreadsheet headers that are accepted in addition to the table's own column titles.
-    static const QHash<QString, PasteTarget> titles{
+    static const QHash<QString, PasteTarget> targetByHeader{
         {u"role"_s, {.isRoleList = true}},  {u"roles"_s, {.isRoleList = true}},
         {u"name"_s, {NodeColumn::Id}},      {u"ip address"_s, {NodeColumn::Address}},
         {u"host"_s, {NodeColumn::Address}}, {u"hostname"_s, {NodeColumn::HostName}},
         {u"offset"_s, {NodeColumn::Offset}}};
-    if (const auto titleEntry = titles.find(title.trimmed().toLower()); titleEntry != titles.end())
-        return *titleEntry;
+    if (const auto matchingHeader = targetByHeader.find(title.trimmed().toLower());
+        matchingHeader != targetByHeader.end())
+        return *matchingHeader;
     const std::optional<NodeColumn> column = columnNamed(title);
     return column ? std::optional(PasteTarget{column}) : std::nullopt;
 }
 
 /// Returns whether the column has a non-empty cell and all non-empty cells satisfy `predicate`.
-bool allCellsMatch(const NodePaste &paste, qsizetype column, const auto &predicate)
+bool allCellsMatch(const PastedTable &paste, qsizetype column, const auto &predicate)
 {
     QStringList cells;
     for (const QStringList &row : paste.rows)
@@ -55,7 +56,7 @@ bool allCellsMatch(const NodePaste &paste, qsizetype column, const auto &predica
     return !cells.isEmpty() && std::ranges::all_of(cells, predicate);
 }
 
-bool looksLikeCheckMark(const QString &cell)
+bool looksLikeYesOrNo(const QString &cell)
 {
     bool isInteger = false;
     // Reject numbers, because a pasted 0 or 1 is more likely a port offset than a yes/no value.
@@ -65,100 +66,102 @@ bool looksLikeCheckMark(const QString &cell)
 }
 
 /// Guesses from its cells which node property a pasted column contains. A column of yes/no values
-/// is assigned the first role in `remainingRoleColumns`, which is then removed from that list.
-PasteTarget guessTarget(const ClusterPlan &plan, const NodePaste &paste, qsizetype column,
-                        QList<NodeColumn> &remainingRoleColumns)
+/// is assigned the first role in `unassignedRoleColumns`, which is then removed from that list.
+PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, qsizetype column,
+                             QList<NodeColumn> &unassignedRoleColumns)
 {
-    const auto allMatch = [&](const auto &predicate) {
+    const auto allColumnCellsMatch = [&](const auto &predicate) {
         return allCellsMatch(paste, column, predicate);
     };
-    if (allMatch(isIpv4))
+    if (allColumnCellsMatch(isIpv4))
         return {NodeColumn::Address};
-    if (allMatch([](const QString &cell) { return parseRoles(cell).has_value(); }))
+    if (allColumnCellsMatch([](const QString &cell) { return parseRoles(cell).has_value(); }))
         return {.isRoleList = true};
-    if (allMatch([](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
+    if (allColumnCellsMatch(
+            [](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
         return {NodeColumn::Port};
-    if (allMatch(looksLikeCheckMark) && !remainingRoleColumns.isEmpty())
-        return {remainingRoleColumns.takeFirst()};
-    if (allMatch([](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
+    if (allColumnCellsMatch(looksLikeYesOrNo) && !unassignedRoleColumns.isEmpty())
+        return {unassignedRoleColumns.takeFirst()};
+    if (allColumnCellsMatch(
+            [](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
         return {NodeColumn::Offset};
-    if (allMatch(isAbsolutePath))
+    if (allColumnCellsMatch(isAbsolutePath))
         return {NodeColumn::Home};
     QSet<QString> ids;
     for (const NodePlan &node : plan.nodes)
         ids.insert(node.id.toLower());
-    if (allMatch([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
+    if (allColumnCellsMatch([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
         return {NodeColumn::Id};
     return paste.titles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
 }
 
 /// Guesses from its cells which node property each pasted column contains, such as the address. No
 /// property is assigned to two columns.
-QList<PasteTarget> guessTargets(const ClusterPlan &plan, const NodePaste &paste)
+QList<PasteTarget> guessPasteTargets(const ClusterPlan &plan, const PastedTable &paste)
 {
     QList<PasteTarget> targets(paste.titles.size());
-    const auto assignIfFree = [&](qsizetype column, const PasteTarget &target) {
+    const auto assignTargetIfUnused = [&](qsizetype column, const PasteTarget &target) {
         if (targets[column] == PasteTarget() && !targets.contains(target))
             targets[column] = target;
     };
-    QList<NodeColumn> remainingRoleColumns{NodeColumn::Receiver, NodeColumn::Indexer,
-                                           NodeColumn::Analyzer, NodeColumn::Dashboard};
+    QList<NodeColumn> unassignedRoleColumns{NodeColumn::Receiver, NodeColumn::Indexer,
+                                            NodeColumn::Analyzer, NodeColumn::Dashboard};
     for (qsizetype column = 0; column < targets.size(); ++column)
-        assignIfFree(column, guessTarget(plan, paste, column, remainingRoleColumns));
+        assignTargetIfUnused(column, guessPasteTarget(plan, paste, column, unassignedRoleColumns));
     for (qsizetype column = 0; column < targets.size(); ++column) {
         const bool isDnsName = allCellsMatch(paste, column, [](const QString &cell) {
             return isHostName(cell) && cell.contains(u'.');
         });
         if (isDnsName)
-            assignIfFree(column, {NodeColumn::Address});
-        assignIfFree(column, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
+            assignTargetIfUnused(column, {NodeColumn::Address});
+        assignTargetIfUnused(column, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
     }
     return targets;
 }
 
 /// Converts pasted rows to nodes one by one, and tracks which nodes and IDs earlier rows have used.
-class PasteReader {
+class PastedRowConverter {
 public:
-    PasteReader(const ClusterPlan &plan, const NodePaste &paste)
-        : m_extendedPlan(plan),
-          m_paste(paste)
+    PastedRowConverter(const ClusterPlan &plan, const PastedTable &paste)
+        : m_planWithNewNodes(plan),
+          m_pastedTable(paste)
     {
         for (qsizetype i = 0; i < plan.nodes.size(); ++i)
-            m_indexById.insert(plan.nodes[i].id.toLower(), i);
+            m_nodeIndexById.insert(plan.nodes[i].id.toLower(), i);
         m_hasNodesWithoutAddress =
             std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });
     }
 
-    PastedNode read(const QStringList &cells)
+    PastedNode convertRow(const QStringList &cells)
     {
-        NodePlan pastedValues;
-        if (const QString skipReason = applyCells(pastedValues, cells); !skipReason.isEmpty())
-            return {m_extendedPlan.nodes.size(), pastedValues, skipReason};
-        const qsizetype index = destinationIndex(pastedValues);
-        if (m_usedIndexes.contains(index))
-            return {index, pastedValues, Text::tr("Duplicate name: %1").arg(pastedValues.id)};
-        const bool isNew = index == m_extendedPlan.nodes.size();
-        NodePlan node = isNew ? NodePlan() : m_extendedPlan.nodes[index];
-        applyCells(node, cells);
-        if (isNew) {
+        NodePlan nodeFromRow;
+        if (const QString skipReason = copyCellsToNode(nodeFromRow, cells); !skipReason.isEmpty())
+            return {m_planWithNewNodes.nodes.size(), nodeFromRow, skipReason};
+        const qsizetype index = destinationNodeIndex(nodeFromRow);
+        if (m_pastedNodeIndexes.contains(index))
+            return {index, nodeFromRow, Text::tr("Duplicate name: %1").arg(nodeFromRow.id)};
+        const bool isNewNode = index == m_planWithNewNodes.nodes.size();
+        NodePlan node = isNewNode ? NodePlan() : m_planWithNewNodes.nodes[index];
+        copyCellsToNode(node, cells);
+        if (isNewNode) {
             fillMissingValues(node);
-            m_extendedPlan.nodes.append(node);
-            m_indexById.insert(node.id.toLower(), index);
+            m_planWithNewNodes.nodes.append(node);
+            m_nodeIndexById.insert(node.id.toLower(), index);
         } else {
-            node.id = m_extendedPlan.nodes[index].id; // Keep the existing ID's letter case.
+            node.id = m_planWithNewNodes.nodes[index].id; // Keep the existing ID's letter case.
         }
-        m_usedIndexes.insert(index);
+        m_pastedNodeIndexes.insert(index);
         return {index, node};
     }
 
 private:
     /// Stores the cell values in `node`. Returns an error message for the first invalid cell, or an
     /// empty string on success.
-    QString applyCells(NodePlan &node, const QStringList &cells) const
+    QString copyCellsToNode(NodePlan &node, const QStringList &cells) const
     {
-        for (qsizetype i = 0; i < m_paste.targets.size(); ++i) {
+        for (qsizetype i = 0; i < m_pastedTable.targets.size(); ++i) {
             const QString text = cells.value(i);
-            const PasteTarget &target = m_paste.targets[i];
+            const PasteTarget &target = m_pastedTable.targets[i];
             if (text.isEmpty() || target == PasteTarget())
                 continue;
             if (target.isRoleList) {
@@ -174,90 +177,93 @@ private:
     }
 
     /// Returns the index of the node that a row updates, or the node count if the row adds a node.
-    qsizetype destinationIndex(const NodePlan &pastedValues) const
+    qsizetype destinationNodeIndex(const NodePlan &nodeFromRow) const
     {
-        if (!m_paste.updatesExistingNodes)
-            return m_extendedPlan.nodes.size();
-        if (!pastedValues.id.isEmpty())
-            return m_indexById.value(pastedValues.id.toLower(), m_extendedPlan.nodes.size());
+        if (!m_pastedTable.updatesExistingNodes)
+            return m_planWithNewNodes.nodes.size();
+        if (!nodeFromRow.id.isEmpty())
+            return m_nodeIndexById.value(nodeFromRow.id.toLower(), m_planWithNewNodes.nodes.size());
         qsizetype index = 0;
-        while (index < m_extendedPlan.nodes.size() && !canUpdateNodeFromRow(index, pastedValues))
+        while (index < m_planWithNewNodes.nodes.size() && !canUpdateNodeFromRow(index, nodeFromRow))
             ++index;
         return index;
     }
 
-    bool canUpdateNodeFromRow(qsizetype index, const NodePlan &pastedValues) const
+    bool canUpdateNodeFromRow(qsizetype index, const NodePlan &nodeFromRow) const
     {
-        const NodePlan &node = m_extendedPlan.nodes[index];
-        return !m_usedIndexes.contains(index) && (node.ip.isEmpty() || !m_hasNodesWithoutAddress) &&
-               (!pastedValues.roles || pastedValues.roles == node.roles);
+        const NodePlan &node = m_planWithNewNodes.nodes[index];
+        return !m_pastedNodeIndexes.contains(index) &&
+               (node.ip.isEmpty() || !m_hasNodesWithoutAddress) &&
+               (!nodeFromRow.roles || nodeFromRow.roles == node.roles);
     }
 
     void fillMissingValues(NodePlan &node) const
     {
         static const QRegularExpression digits(u"\\d+\\z"_s);
-        const auto withoutNumber = [](QString id) { return id.remove(digits).toLower(); };
+        const auto withoutTrailingDigits = [](QString id) { return id.remove(digits).toLower(); };
         const auto hasSameBaseName = [&](const NodePlan &other) {
-            return withoutNumber(other.id) == withoutNumber(node.id);
+            return withoutTrailingDigits(other.id) == withoutTrailingDigits(node.id);
         };
-        const auto similarNode = std::ranges::find_if(m_extendedPlan.nodes, hasSameBaseName);
-        if (!node.roles && !node.id.isEmpty() && similarNode != m_extendedPlan.nodes.end())
-            node.roles = similarNode->roles;
-        if (!node.roles && m_extendedPlan.pattern == Pattern::MinimumHa)
-            node.roles = suggestedNode(m_extendedPlan, nullptr).roles;
-        const NodePlan templateNode = templateNodeFor(m_extendedPlan, node.roles);
-        const bool hasHostNameAddress = isHostName(node.ip) && !isIpv4(node.ip);
+        const auto nodeWithSameBaseName =
+            std::ranges::find_if(m_planWithNewNodes.nodes, hasSameBaseName);
+        if (!node.roles && !node.id.isEmpty() &&
+            nodeWithSameBaseName != m_planWithNewNodes.nodes.end())
+            node.roles = nodeWithSameBaseName->roles;
+        if (!node.roles && m_planWithNewNodes.pattern == Pattern::MinimumHa)
+            node.roles = suggestedNode(m_planWithNewNodes, nullptr).roles;
+        const NodePlan templateNode = templateNodeFor(m_planWithNewNodes, node.roles);
+        const bool addressIsHostName = isHostName(node.ip) && !isIpv4(node.ip);
         if (node.id.isEmpty())
-            node.id = hasHostNameAddress ? node.ip.section(u'.', 0, 0) : templateNode.id;
+            node.id = addressIsHostName ? node.ip.section(u'.', 0, 0) : templateNode.id;
         if (node.id.isEmpty())
             node.id = u"node1"_s;
-        while (m_indexById.contains(node.id.toLower()))
+        while (m_nodeIndexById.contains(node.id.toLower()))
             node.id = incrementedName(node.id, 1);
-        deriveNames(m_extendedPlan, templateNode, node);
+        fillNamesFromTemplate(m_planWithNewNodes, templateNode, node);
     }
 
-    ClusterPlan m_extendedPlan; ///< A copy of the plan plus the nodes added by earlier rows.
-    const NodePaste &m_paste;
+    ClusterPlan m_planWithNewNodes; ///< A copy of the plan plus the nodes added by earlier rows.
+    const PastedTable &m_pastedTable;
     /// The index of each node, keyed by lower-case node ID.
-    QHash<QString, qsizetype> m_indexById;
-    QSet<qsizetype> m_usedIndexes;
+    QHash<QString, qsizetype> m_nodeIndexById;
+    QSet<qsizetype> m_pastedNodeIndexes;
     bool m_hasNodesWithoutAddress = false;
 };
 
 /// Assigns ports that are free on the node's host to new nodes and to nodes that had no address.
 /// Ports that were pasted are not changed.
-void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile, const NodePaste &paste,
-                     QList<PastedNode> &pastedNodes)
+void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile,
+                     const PastedTable &paste, QList<PastedNode> &pastedNodes)
 {
     ClusterPlan planWithFinalPorts = plan;
     QList<PastedNode *> nodesNeedingPorts;
-    QSet<qsizetype> indexesNeedingPorts;
+    QSet<qsizetype> nodeIndexesNeedingPorts;
     for (PastedNode &pastedNode : pastedNodes) {
-        const bool isNew = pastedNode.index >= plan.nodes.size();
+        const bool isNewNode = pastedNode.index >= plan.nodes.size();
         if (!pastedNode.skipReason.isEmpty())
             continue;
-        if (isNew || plan.nodes[pastedNode.index].ip.isEmpty()) {
+        if (isNewNode || plan.nodes[pastedNode.index].ip.isEmpty()) {
             nodesNeedingPorts.append(&pastedNode);
-            indexesNeedingPorts.insert(pastedNode.index);
+            nodeIndexesNeedingPorts.insert(pastedNode.index);
         } else {
             planWithFinalPorts.nodes[pastedNode.index] = pastedNode.node;
         }
     }
-    QSet<QString> usedAddresses;
+    QSet<QString> occupiedAddresses;
     for (qsizetype i = planWithFinalPorts.nodes.size() - 1; i >= 0; --i) {
-        if (indexesNeedingPorts.contains(i))
+        if (nodeIndexesNeedingPorts.contains(i))
             planWithFinalPorts.nodes.removeAt(i);
         else
-            usedAddresses.insert(planWithFinalPorts.nodes[i].ip);
+            occupiedAddresses.insert(planWithFinalPorts.nodes[i].ip);
     }
     FreePorts ports(planWithFinalPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
         ports.assignPorts(nodeWithFreePorts);
-        const bool keepsPorts =
-            !usedAddresses.contains(nodeWithFreePorts.ip) && pastedNode->index < plan.nodes.size();
-        usedAddresses.insert(nodeWithFreePorts.ip);
-        if (keepsPorts)
+        const bool keepsExistingPorts = !occupiedAddresses.contains(nodeWithFreePorts.ip) &&
+                                        pastedNode->index < plan.nodes.size();
+        occupiedAddresses.insert(nodeWithFreePorts.ip);
+        if (keepsExistingPorts)
             continue; // An existing node that is alone on its host needs no new ports.
         if (!paste.hasColumn(NodeColumn::Port))
             pastedNode->node.port = nodeWithFreePorts.port;
@@ -270,9 +276,9 @@ void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile, con
 
 std::optional<Roles> parseRoles(const QString &text)
 {
-    static const QRegularExpression separators(u"[\\s,;+/&]+"_s);
+    static const QRegularExpression separatorPattern(u"[\\s,;+/&]+"_s);
     Roles roles;
-    for (const QString &word : text.toLower().split(separators, Qt::SkipEmptyParts)) {
+    for (const QString &word : text.toLower().split(separatorPattern, Qt::SkipEmptyParts)) {
         const std::optional<Role> role = roleNamed(word);
         if (!role)
             return std::nullopt;
@@ -306,12 +312,12 @@ QList<QStringList> parseClipboardCells(const QString &text)
 const QList<PasteTarget> &allPasteTargets()
 {
     static const QList<PasteTarget> targets = [] {
-        QList<PasteTarget> all{{}, {NodeColumn::Id}, {.isRoleList = true}};
+        QList<PasteTarget> targetList{{}, {NodeColumn::Id}, {.isRoleList = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
             if (static_cast<NodeColumn>(i) != NodeColumn::Https)
-                all.append({static_cast<NodeColumn>(i)});
+                targetList.append({static_cast<NodeColumn>(i)});
         }
-        return all;
+        return targetList;
     }();
     return targets;
 }
@@ -323,33 +329,33 @@ QString pasteTargetTitle(const PasteTarget &target)
     return target.column ? columnTitle(*target.column) : Text::tr("Skip");
 }
 
-NodePaste analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
+PastedTable analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
 {
-    NodePaste paste;
+    PastedTable paste;
     const QStringList firstRow = cells.value(0);
-    qsizetype columns = 0;
+    qsizetype columnCount = 0;
     for (const QStringList &row : std::as_const(cells))
-        columns = std::max(columns, row.size());
-    const auto knownTitleCount = std::ranges::count_if(
-        firstRow, [](const QString &cell) { return targetForTitle(cell).has_value(); });
-    paste.hasTitles =
-        knownTitleCount > 0 && (knownTitleCount > 1 || knownTitleCount == firstRow.size());
-    if (paste.hasTitles)
+        columnCount = std::max(columnCount, row.size());
+    const auto recognizedTitleCount = std::ranges::count_if(
+        firstRow, [](const QString &cell) { return pasteTargetForHeader(cell).has_value(); });
+    paste.hasTitleRow = recognizedTitleCount > 0 &&
+                        (recognizedTitleCount > 1 || recognizedTitleCount == firstRow.size());
+    if (paste.hasTitleRow)
         cells.removeFirst();
     paste.rows = cells;
-    for (qsizetype i = 0; i < columns; ++i) {
-        const QString title = paste.hasTitles ? firstRow.value(i) : QString();
+    for (qsizetype i = 0; i < columnCount; ++i) {
+        const QString title = paste.hasTitleRow ? firstRow.value(i) : QString();
         paste.titles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
-        if (!paste.hasTitles)
+        if (!paste.hasTitleRow)
             continue;
-        const PasteTarget target = targetForTitle(title).value_or(PasteTarget());
+        const PasteTarget target = pasteTargetForHeader(title).value_or(PasteTarget());
         const bool isComputed = target.column == NodeColumn::Https;
         paste.targets.append(isComputed || paste.targets.contains(target) ? PasteTarget() : target);
     }
-    if (!paste.hasTitles)
-        paste.targets = guessTargets(plan, paste);
-    // Update existing nodes if the rows have names, if there is exactly one row per node, or if a
-    // node still lacks an address. Otherwise, the rows are most likely additional nodes.
+    if (!paste.hasTitleRow)
+        paste.targets = guessPasteTargets(plan, paste);
+    // Decide whether the pasted rows update existing nodes or add new ones. They update nodes if
+    // they include node names, if there is one row per node, or if a node still lacks an address.
     paste.updatesExistingNodes =
         paste.hasColumn(NodeColumn::Id) || paste.rows.size() == plan.nodes.size() ||
         std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });
@@ -357,12 +363,12 @@ NodePaste analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
 }
 
 QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
-                                     const NodePaste &paste)
+                                     const PastedTable &paste)
 {
-    PasteReader reader(plan, paste);
+    PastedRowConverter rowConverter(plan, paste);
     QList<PastedNode> pastedNodes;
     for (const QStringList &row : paste.rows)
-        pastedNodes.append(reader.read(row));
+        pastedNodes.append(rowConverter.convertRow(row));
     assignFreePorts(plan, profile, paste, pastedNodes);
     return pastedNodes;
 }

@@ -35,14 +35,14 @@ const QList<PasteTarget> &allPasteTargets();
 QString pasteTargetTitle(const PasteTarget &target);
 
 /// The pasted rows, together with the settings that control how they become nodes.
-struct NodePaste {
+struct PastedTable {
     /// The header of each pasted column: the text of the title row, or a label such as "column 1".
     QStringList titles;
     /// Whether the first pasted row was recognized as a title row.
-    bool hasTitles = false;
+    bool hasTitleRow = false;
     /// The pasted cells without the title row.
     QList<QStringList> rows;
-    /// The destination of each pasted column.
+    /// The node property, such as the address, into which each pasted column is copied.
     QList<PasteTarget> targets;
     /// Whether rows may update existing nodes. If false, every row adds a new node.
     bool updatesExistingNodes = true;
@@ -51,11 +51,11 @@ struct NodePaste {
 };
 /// Detects whether the pasted `cells` start with a title row, and decides which node property each
 /// column contains. Without a title row, the properties are guessed from the cell contents.
-NodePaste analysePaste(const ClusterPlan &plan, QList<QStringList> cells);
+PastedTable analysePaste(const ClusterPlan &plan, QList<QStringList> cells);
 
 /// The node that results from one pasted row.
 struct PastedNode {
-    /// The index in ClusterPlan::nodes. An index past the last existing node means a new node.
+    /// The node's index in ClusterPlan::nodes. For a new node, it is past the end of that list.
     qsizetype index = 0;
     NodePlan node;
     /// A message that explains why the row is skipped. Empty if the row is valid.
@@ -67,7 +67,7 @@ struct PastedNode {
 /// without a name fill the nodes that have no address in order, or all nodes if each has an
 /// address. The missing values of a new node are derived from its name and from the other nodes.
 QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
-                                     const NodePaste &paste);
+                                     const PastedTable &paste);
 /// Updates or appends `nodes` in the plan, except for skipped rows. Returns the affected rows.
 QList<int> applyPastedNodes(ClusterPlan &plan, const QList<PastedNode> &nodes);
 

@@ -30,10 +30,10 @@ namespace das {
 
 namespace {
 
-const QStringList kHostNameProbes{u"hosts"_s};
-const QStringList kAdvancedKeys{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
+const QStringList kHostNameTestNames{u"hosts"_s};
+const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
 /// The index of the Advanced tab, which follows the two tabs of the node table.
-constexpr int kAdvancedTab = 2;
+constexpr int kAdvancedTabIndex = 2;
 
 QToolButton *addToolButton(QLayout *tools, QAction *action, bool showsText)
 {
@@ -58,8 +58,8 @@ NodesPage::NodesPage(PlanSession &session)
       m_actions(new NodeActions(session, *m_model, *m_table)),
       m_tabs(newTabBar(u"nodesViewTabs"_s, tr("View"),
                        {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
-      // Also list the issues of the deployment pattern (how roles are spread over the nodes),
-      // because the pattern may require a different number of nodes.
+      // List the issues of the deployment pattern (such as "minimum high availability") too,
+      // because the user fixes a wrong node count for that pattern on this page.
       m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
       m_rangePopover(new AddRangePopover(session, this)),
       m_connectionTests(ConnectionTests::of(session))
@@ -72,20 +72,20 @@ NodesPage::NodesPage(PlanSession &session)
     body()->addWidget(m_issueStrip);
     buildEmptyState();
     connect(m_tabs, &QTabBar::currentChanged, this, &NodesPage::showTab);
-    connect(m_table, &NodeTable::viewChanged, this,
-            [this](NodeView view) { m_tabs->setCurrentIndex(static_cast<int>(view)); });
+    connect(m_table, &NodeTable::columnSetChanged, this,
+            [this](NodeColumnSet view) { m_tabs->setCurrentIndex(static_cast<int>(view)); });
     connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
     connect(&m_connectionTests, &ConnectionTests::changed, this,
             &NodesPage::showHostNameTestResults);
     connect(m_actions->addByRangeAction(), &QAction::triggered, this, &NodesPage::openRangePopover);
     connect(m_rangePopover, &AddRangePopover::accepted, m_actions, &NodeActions::addNodes);
-    connect(m_rangePopover, &Popover::closed, this, [this] { m_rangeButton->setDown(false); });
+    connect(m_rangePopover, &Popover::closed, this, [this] { m_addByRangeButton->setDown(false); });
     setTabOrder(m_tabs, m_table);
     m_issueStrip->collapseToMakeRoomFor(*m_table);
-    m_form = addForm(tableLayout);
-    m_form->addGap();
-    m_form->hide();
-    addAdvancedRows();
+    m_advancedForm = addForm(tableLayout);
+    m_advancedForm->addGap();
+    m_advancedForm->hide();
+    addAdvancedTabFields();
     showHostNameTestResults();
 }
 
@@ -100,13 +100,13 @@ StepStatus NodesPage::status() const
 
 bool NodesPage::focusField(const QString &planKey)
 {
-    if (!matchesAnyKeyPrefix(planKey, keyPrefixes()))
+    if (!matchesAnyKeyPrefix(planKey, settingPathPrefixes()))
         return false;
-    if (matchesAnyKeyPrefix(planKey, kAdvancedKeys)) {
-        m_tabs->setCurrentIndex(kAdvancedTab);
+    if (matchesAnyKeyPrefix(planKey, kAdvancedTabSettingPaths)) {
+        m_tabs->setCurrentIndex(kAdvancedTabIndex);
         return PlanPage::focusField(planKey);
     }
-    if (m_tabs->currentIndex() == kAdvancedTab)
+    if (m_tabs->currentIndex() == kAdvancedTabIndex)
         m_tabs->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
@@ -125,23 +125,23 @@ QString NodesPage::helpText() const
 
 void NodesPage::load(const ClusterPlan &plan)
 {
-    m_model->sync();
+    m_model->syncWithSession();
     const auto isEmptyOnAllNodes = [&plan](QString NodePlan::*member) {
         return std::ranges::all_of(plan.nodes, &QString::isEmpty, member);
     };
-    QList<NodeColumn> unusedColumns;
+    QList<NodeColumn> inapplicableColumns;
     if (plan.databases.local.isEmbedded && isEmptyOnAllNodes(&NodePlan::database))
-        unusedColumns.append(NodeColumn::Database);
+        inapplicableColumns.append(NodeColumn::Database);
     if (isEmptyOnAllNodes(&NodePlan::templateNodeId) && isEmptyOnAllNodes(&NodePlan::snapshot))
-        unusedColumns.append(NodeColumn::TemplateNodeId);
-    m_table->setUnusedColumns(unusedColumns);
-    m_emptyState->setVisible(plan.nodes.isEmpty());
+        inapplicableColumns.append(NodeColumn::TemplateNodeId);
+    m_table->setInapplicableColumns(inapplicableColumns);
+    m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_actions->updateEnabledState();
-    m_form->load(plan);
+    m_advancedForm->load(plan);
     // Show the option to save the event processor's state only if this product version supports it
     // in high-availability mode (facts: event processing, state).
     const ProductProfile *profile = session().profile();
-    m_persistenceRow->setVisible(profile != nullptr && profile->traits.supportsHaPersistence);
+    m_statePersistenceRow->setVisible(profile != nullptr && profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
     updateTabIcons();
@@ -160,42 +160,43 @@ QWidget *NodesPage::buildToolRow()
     const Grid grid(this);
     auto *row = new ToolRow;
     auto *tools = newLayout<QHBoxLayout>(row, 0);
-    m_addButton = addToolButton(tools, m_actions->addNodeAction(), true);
+    m_addNodeButton = addToolButton(tools, m_actions->addNodeAction(), true);
     tools->addSpacing(grid.lines(1.0 / 6));
-    m_rangeButton = addToolButton(tools, m_actions->addByRangeAction(), true);
+    m_addByRangeButton = addToolButton(tools, m_actions->addByRangeAction(), true);
     tools->addSpacing(grid.lines(1.0 / 6));
     tools->addWidget(newSeparator());
     tools->addSpacing(grid.lines(1.0 / 6));
-    for (QAction *action : m_actions->rowActions())
+    for (QAction *action : m_actions->selectedRowActions())
         addToolButton(tools, action, false);
-    QToolButton *fillButton = addToolButton(tools, m_actions->fillAction(), false);
-    // Disconnect the button from its action to handle Ctrl+click, which copies values without
-    // incrementing them. The action cannot test for Ctrl itself, because its shortcut is Ctrl+D.
-    disconnect(fillButton, nullptr, m_actions->fillAction(), nullptr);
+    QToolButton *fillButton = addToolButton(tools, m_actions->fillSeriesAction(), false);
+    // Handle the Fill button's clicks here instead of in its action, so that Ctrl+click can copy
+    // values without incrementing them. The action cannot detect Ctrl+click, because Ctrl is also
+    // held down for its shortcut, Ctrl+D.
+    disconnect(fillButton, nullptr, m_actions->fillSeriesAction(), nullptr);
     connect(fillButton, &QToolButton::clicked, this, [this] {
         m_actions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
     });
-    m_testButton = newToolButton(u"plug"_s, tr("Test host names"), u"testNamesButton"_s);
-    m_testButton->setText(tr("Test host names"));
-    m_testButton->setFocusPolicy(Qt::TabFocus);
-    connect(m_testButton, &QToolButton::clicked, this, &NodesPage::testConnections);
-    tools->addWidget(m_testButton);
+    m_connectionTestButton = newToolButton(u"plug"_s, tr("Test host names"), u"testNamesButton"_s);
+    m_connectionTestButton->setText(tr("Test host names"));
+    m_connectionTestButton->setFocusPolicy(Qt::TabFocus);
+    connect(m_connectionTestButton, &QToolButton::clicked, this, &NodesPage::testConnections);
+    tools->addWidget(m_connectionTestButton);
     tools->addStretch();
     tools->addWidget(m_tabs, 0, Qt::AlignBottom);
-    row->setCollapsibleButtons({m_testButton, m_rangeButton, m_addButton});
+    row->setCollapsibleButtons({m_connectionTestButton, m_addByRangeButton, m_addNodeButton});
     return row;
 }
 
 void NodesPage::buildEmptyState()
 {
-    m_emptyState =
+    m_emptyTablePlaceholder =
         new EmptyState(u"server"_s, tr("No nodes"),
                        tr("Add a node or a range of nodes, or paste rows from a spreadsheet."),
                        m_table->viewport());
     const auto addButton = [this](QAction *action, const QString &name) {
         QPushButton *button = newButton(withoutMnemonic(action->text()), name);
         button->setIcon(action->icon());
-        m_emptyState->buttons()->addWidget(button);
+        m_emptyTablePlaceholder->buttons()->addWidget(button);
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
     };
     addButton(m_actions->addNodeAction(), u"emptyAddNodeButton"_s);
@@ -204,28 +205,28 @@ void NodesPage::buildEmptyState()
 }
 
 /// Adds the fields of the Advanced tab: cluster-wide settings that few users change.
-void NodesPage::addAdvancedRows()
+void NodesPage::addAdvancedTabFields()
 {
-    FormRow *row = m_form->addRow();
+    FormRow *row = m_advancedForm->addRow();
     row->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
 
-    row = m_form->addRow();
+    row = m_advancedForm->addRow();
     row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
     m_analyzerCountLabel = row->addSecondaryText(u"sparkAnalyzersLabel"_s);
     row->setExplanation(
         tr("One master is active, the others are on standby. Use at most one per analyzer."));
 
-    row = m_form->addRow();
+    row = m_advancedForm->addRow();
     row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
-    m_persistenceRow = m_form->addRow();
-    m_persistenceRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
-    m_persistenceRow->setExplanation(
+    m_statePersistenceRow = m_advancedForm->addRow();
+    m_statePersistenceRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
+    m_statePersistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
 
-    row = m_form->addRow();
+    row = m_advancedForm->addRow();
     row->addCheckBox(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
     row->setExplanation(tr("Encrypts the passwords in configuration files. Each start requires the "
                            "keystore password."));
@@ -234,34 +235,35 @@ void NodesPage::addAdvancedRows()
 /// Switches to `tab`. The Advanced tab replaces the table and its tool buttons with a form.
 void NodesPage::showTab(int tab)
 {
-    const bool isTable = tab != kAdvancedTab;
+    const bool isTableTab = tab != kAdvancedTabIndex;
     for (QWidget *tool :
          m_tabs->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
-        tool->setVisible(isTable || tool == m_tabs);
-    m_table->setVisible(isTable);
-    m_form->setVisible(!isTable);
-    if (isTable)
-        m_table->setView(static_cast<NodeView>(tab));
+        tool->setVisible(isTableTab || tool == m_tabs);
+    m_table->setVisible(isTableTab);
+    m_advancedForm->setVisible(!isTableTab);
+    if (isTableTab)
+        m_table->setColumnSet(static_cast<NodeColumnSet>(tab));
     updateTabIcons();
 }
 
 void NodesPage::openRangePopover()
 {
     const int row = m_table->currentIndex().row();
-    m_rangePopover->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), m_rangeButton);
-    m_rangeButton->setDown(true);
+    m_rangePopover->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), m_addByRangeButton);
+    m_addByRangeButton->setDown(true);
 }
 
 /// Shows an icon on each inactive tab that contains an error or a warning.
 void NodesPage::updateTabIcons()
 {
-    const QList<Issue> advancedIssues = session().issuesUnder(kAdvancedKeys); // Errors come first.
-    const Severity advancedSeverity =
-        advancedIssues.isEmpty() ? Severity::Hint : advancedIssues.first().severity;
+    const QList<Issue> advancedTabIssues =
+        session().issuesUnder(kAdvancedTabSettingPaths); // Errors come first.
+    const Severity advancedTabSeverity =
+        advancedTabIssues.isEmpty() ? Severity::Hint : advancedTabIssues.first().severity;
     for (int tab = 0; tab < m_tabs->count(); ++tab) {
         const std::optional<Severity> worstSeverity =
-            tab == kAdvancedTab ? advancedSeverity
-                                : m_model->worstSeverityIn(static_cast<NodeView>(tab));
+            tab == kAdvancedTabIndex ? advancedTabSeverity
+                                     : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tab));
         const bool showsIcon =
             worstSeverity && *worstSeverity != Severity::Hint && tab != m_tabs->currentIndex();
         m_tabs->setTabIcon(tab, showsIcon ? icon(iconNameOf(*worstSeverity)) : QIcon());
@@ -273,7 +275,7 @@ void NodesPage::updateTabIcons()
 void NodesPage::showHostNameTestResults()
 {
     QList<Issue> issues;
-    for (const ProbeReport &report : m_connectionTests.reports(kHostNameProbes)) {
+    for (const ProbeReport &report : m_connectionTests.reports(kHostNameTestNames)) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
         issues.append({.id = u"name-test"_s,
@@ -283,19 +285,19 @@ void NodesPage::showHostNameTestResults()
                        .fix = {.label = report.hint}});
     }
     m_issueStrip->setExtraIssues(issues);
-    const ConnectionCounts counts = m_connectionTests.counts(kHostNameProbes);
-    m_testButton->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
+    const ConnectionCounts counts = m_connectionTests.counts(kHostNameTestNames);
+    m_connectionTestButton->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
     const QString state = progressText(counts, counts.targets - counts.running, counts.targets,
                                        tr("Nothing was changed."));
-    m_testButton->setToolTip(state.isEmpty()
-                                 ? tr("Test whether this computer resolves the host names (Ctrl+T)")
-                                 : state);
+    m_connectionTestButton->setToolTip(
+        state.isEmpty() ? tr("Test whether this computer resolves the host names (Ctrl+T)")
+                        : state);
     emit statusChanged();
 }
 
 void NodesPage::testConnections()
 {
-    m_connectionTests.start(kHostNameProbes);
+    m_connectionTests.start(kHostNameTestNames);
 }
 
 void NodesPage::openPastePopover(const QList<QStringList> &cells)
@@ -304,7 +306,7 @@ void NodesPage::openPastePopover(const QList<QStringList> &cells)
         m_pastePopover = new PastePopover(session(), this);
         connect(m_pastePopover, &PastePopover::accepted, m_actions, &NodeActions::applyPastedNodes);
     }
-    m_pastePopover->openFor(cells, m_addButton, m_table->width());
+    m_pastePopover->openFor(cells, m_addNodeButton, m_table->width());
 }
 
 } // namespace das

@@ -40,7 +40,7 @@ protected:
 private:
     QWidget *buildToolRow();
     void buildEmptyState();
-    void addAdvancedRows();
+    void addAdvancedTabFields();
     void showTab(int tab);
     void openRangePopover();
     void updateTabIcons();
@@ -55,13 +55,13 @@ private:
     AddRangePopover *m_rangePopover;
     PastePopover *m_pastePopover = nullptr; ///< Created on the first paste.
     ConnectionTests &m_connectionTests;
-    EmptyState *m_emptyState = nullptr;
-    QToolButton *m_addButton = nullptr;
-    QToolButton *m_rangeButton = nullptr;
-    QToolButton *m_testButton = nullptr;
-    Form *m_form = nullptr;
+    EmptyState *m_emptyTablePlaceholder = nullptr;
+    QToolButton *m_addNodeButton = nullptr;
+    QToolButton *m_addByRangeButton = nullptr;
+    QToolButton *m_connectionTestButton = nullptr;
+    Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
-    FormRow *m_persistenceRow = nullptr;
+    FormRow *m_statePersistenceRow = nullptr;
 };
 
 } // namespace das

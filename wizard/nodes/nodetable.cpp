@@ -20,8 +20,8 @@ namespace {
 
 bool reservesIconSpace(NodeColumn column)
 {
-    // Name columns reserve no space for an issue icon: their text is elided instead, which leaves
-    // more width for the installation folder.
+    // Only the address and port columns are widened for an issue icon. In the other columns, the
+    // icon takes its space from the text.
     return column == NodeColumn::Address || column == NodeColumn::Port;
 }
 
@@ -42,20 +42,20 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
     setItemDelegate(m_delegate);
     buildHeaders();
     connect(&nodes, &QAbstractItemModel::dataChanged, this, [this] {
-        if (m_view == NodeView::NamesAndFolders)
+        if (m_columnSet == NodeColumnSet::NamesAndFolders)
             updateColumnWidths();
     });
-    followItemViewPalette(*this);
+    keepItemViewPaletteApplied(*this);
     applyPalette();
     updateMetrics();
     updateColumnVisibility();
 }
 
-void NodeTable::setView(NodeView view)
+void NodeTable::setColumnSet(NodeColumnSet columnSet)
 {
-    if (view == m_view)
+    if (columnSet == m_columnSet)
         return;
-    m_view = view;
+    m_columnSet = columnSet;
     const int row = currentIndex().row();
     const QList<int> rows = selectedRows();
     updateColumnVisibility();
@@ -66,12 +66,12 @@ void NodeTable::setView(NodeView view)
         else
             setCurrentIndex(m_model.cell(row, NodeColumn::Id));
     }
-    emit viewChanged(view);
+    emit columnSetChanged(columnSet);
 }
 
-void NodeTable::setUnusedColumns(const QList<NodeColumn> &columns)
+void NodeTable::setInapplicableColumns(const QList<NodeColumn> &columns)
 {
-    if (std::exchange(m_unusedColumns, columns) != columns)
+    if (std::exchange(m_inapplicableColumns, columns) != columns)
         updateColumnVisibility();
 }
 
@@ -104,9 +104,9 @@ void NodeTable::goToCell(const QModelIndex &cell)
     if (!cell.isValid())
         return;
     const NodeColumn column = NodeTableModel::columnAt(cell.column());
-    if (!columnsOf(m_view).contains(column))
-        setView(m_view == NodeView::RolesAndPorts ? NodeView::NamesAndFolders
-                                                  : NodeView::RolesAndPorts);
+    if (!columnsInSet(m_columnSet).contains(column))
+        setColumnSet(m_columnSet == NodeColumnSet::RolesAndPorts ? NodeColumnSet::NamesAndFolders
+                                                                 : NodeColumnSet::RolesAndPorts);
     setCurrentIndex(cell);
     scrollTo(cell);
 }
@@ -120,7 +120,7 @@ NodeColumn NodeTable::currentColumn() const
 QString NodeTable::selectedText() const
 {
     const QList<int> rows = selectedRows();
-    QList<NodeColumn> columns = usedColumns();
+    QList<NodeColumn> columns = applicableColumns();
     const auto isSelected = [this](int row, NodeColumn column) {
         return selectionModel()->isSelected(m_model.cell(row, column));
     };
@@ -128,15 +128,15 @@ QString NodeTable::selectedText() const
         return std::ranges::none_of(rows, [&](int row) { return isSelected(row, column); });
     });
     QStringList lines;
-    const auto appendLine = [&](const auto &textOf) {
+    const auto appendTabSeparatedLine = [&](const auto &textForColumn) {
         QStringList cells;
-        std::ranges::transform(columns, std::back_inserter(cells), textOf);
+        std::ranges::transform(columns, std::back_inserter(cells), textForColumn);
         lines.append(cells.join(u'\t'));
     };
     if (columns.size() > 1)
-        appendLine(columnTitle); // The titles let a later paste identify the columns.
+        appendTabSeparatedLine(columnTitle); // The titles let a later paste identify the columns.
     for (const int row : rows) {
-        appendLine([&](NodeColumn column) {
+        appendTabSeparatedLine([&](NodeColumn column) {
             const QModelIndex cell = m_model.cell(row, column);
             if (!isSelected(row, column))
                 return QString();
@@ -161,7 +161,7 @@ void NodeTable::keyPressEvent(QKeyEvent *event)
 void NodeTable::closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint hint)
 {
     QTableView::closeEditor(editor, hint);
-    // Do not move down if several rows are selected, so that the user can edit them again.
+    // After Enter, move to the cell below, unless that would discard a multi-row selection.
     if (hint == QAbstractItemDelegate::SubmitModelCache && selectedRows().size() < 2)
         setCurrentIndex(moveCursor(MoveDown, Qt::NoModifier));
 }
@@ -194,9 +194,10 @@ QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelInde
 {
     // Clicking a role check box within a multi-row selection must not clear the selection, because
     // the click toggles the role in all selected rows.
-    const bool isMouse = event != nullptr && (event->type() == QEvent::MouseButtonPress ||
-                                              event->type() == QEvent::MouseButtonRelease);
-    if (isMouse && index.isValid() && roleOf(NodeTableModel::columnAt(index.column()))) {
+    const bool isMouseButtonEvent =
+        event != nullptr &&
+        (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonRelease);
+    if (isMouseButtonEvent && index.isValid() && roleOf(NodeTableModel::columnAt(index.column()))) {
         const auto *mouse = static_cast<const QMouseEvent *>(event);
         const QList<int> rows = selectedRows();
         if (mouse->modifiers() == Qt::NoModifier && rows.size() > 1 && rows.contains(index.row()))
@@ -220,10 +221,10 @@ void NodeTable::buildHeaders()
     connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::handleRowDrag);
 }
 
-void NodeTable::handleRowDrag(int /*logical*/, int from, int to)
+void NodeTable::handleRowDrag(int /*logicalIndex*/, int from, int to)
 {
-    // Undo the move that QHeaderView made during the drag. The rows are reordered by changing the
-    // order of the nodes in the plan instead.
+    // Move the dragged header section back. The receiver of rowDragged() reorders the plan's nodes,
+    // so the row would otherwise move twice.
     {
         const QSignalBlocker blocker(verticalHeader());
         verticalHeader()->moveSection(to, from);
@@ -254,16 +255,16 @@ void NodeTable::applyPalette()
     horizontalHeader()->setPalette(QApplication::palette());
 }
 
-QList<NodeColumn> NodeTable::usedColumns() const
+QList<NodeColumn> NodeTable::applicableColumns() const
 {
-    QList<NodeColumn> columns = columnsOf(m_view);
-    columns.removeIf([this](NodeColumn column) { return m_unusedColumns.contains(column); });
+    QList<NodeColumn> columns = columnsInSet(m_columnSet);
+    columns.removeIf([this](NodeColumn column) { return m_inapplicableColumns.contains(column); });
     return columns;
 }
 
 void NodeTable::updateColumnVisibility()
 {
-    const QList<NodeColumn> visibleColumns = usedColumns();
+    const QList<NodeColumn> visibleColumns = applicableColumns();
     for (int column = 0; column < kNodeColumnCount; ++column)
         setColumnHidden(column, !visibleColumns.contains(NodeTableModel::columnAt(column)));
     updateColumnWidths();
@@ -271,9 +272,9 @@ void NodeTable::updateColumnVisibility()
 
 void NodeTable::updateColumnWidths()
 {
-    if (m_view == NodeView::RolesAndPorts) {
+    if (m_columnSet == NodeColumnSet::RolesAndPorts) {
         int neededWidth = 0;
-        for (const NodeColumn column : columnsOf(m_view))
+        for (const NodeColumn column : columnsInSet(m_columnSet))
             neededWidth += preferredWidth(column);
         setColumnHidden(static_cast<int>(NodeColumn::Https), neededWidth > viewport()->width());
     }
@@ -288,11 +289,11 @@ int NodeTable::preferredWidth(NodeColumn column) const
         std::max(metrics.horizontalAdvance(columnTitle(column)),
                  metrics.horizontalAdvance(columnSampleText(column)) +
                      (reservesIconSpace(column) ? NodeDelegate::issueIconWidth(font()) : 0));
-    const int sampleWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
+    const int paddedTextWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
     // Names and paths vary in length, so their columns also grow with their content.
-    return m_view == NodeView::RolesAndPorts
-               ? sampleWidth
-               : std::max(sampleWidth, sizeHintForColumn(static_cast<int>(column)));
+    return m_columnSet == NodeColumnSet::RolesAndPorts
+               ? paddedTextWidth
+               : std::max(paddedTextWidth, sizeHintForColumn(static_cast<int>(column)));
 }
 
 } // namespace das

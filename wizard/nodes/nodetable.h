@@ -9,8 +9,8 @@ namespace das {
 class NodeDelegate;
 class NodeTableModel;
 
-/// The table view of the Nodes page. It shows one of two sets of columns (NodeView) over the same
-/// rows and selection. It reports edits through signals, and NodeActions changes the plan.
+/// The table view of the Nodes page. It shows one of two sets of columns (NodeColumnSet) over the
+/// same rows and selection. It reports edits through signals, and NodeActions changes the plan.
 class NodeTable : public QTableView {
     Q_OBJECT
 
@@ -19,28 +19,28 @@ public:
 
     /// Returns the delegate, whose signals report the user's cell edits.
     NodeDelegate *nodeDelegate() const { return m_delegate; }
-    NodeView view() const { return m_view; }
-    void setView(NodeView view);
+    NodeColumnSet columnSet() const { return m_columnSet; }
+    void setColumnSet(NodeColumnSet columnSet);
     /// Hides `columns`, which do not apply to the current plan, and shows all other columns again.
-    void setUnusedColumns(const QList<NodeColumn> &columns);
+    void setInapplicableColumns(const QList<NodeColumn> &columns);
 
     /// Returns the rows that contain a selected cell, in ascending order.
     QList<int> selectedRows() const;
     /// Selects entire rows and makes the first cell of the first row current. Does nothing if
     /// `rows` is empty.
     void selectRows(const QList<int> &rows);
-    /// Selects `cell` and scrolls to it, switching to the view that contains its column.
+    /// Selects `cell` and scrolls to it, switching to the column set that contains its column.
     void goToCell(const QModelIndex &cell);
     /// Returns the column of the current cell, or NodeColumn::Id if there is no current cell.
     NodeColumn currentColumn() const;
-    /// Returns the selected cells of the current view as tab-separated text. If several columns are
-    /// selected, the first line holds the column titles.
+    /// Returns the selected cells of the current column set as tab-separated text. If several
+    /// columns are selected, the first line holds the column titles.
     QString selectedText() const;
 
 signals:
     /// Emitted when the user drags a row header to a new position.
     void rowDragged(int from, int to);
-    void viewChanged(NodeView view);
+    void columnSetChanged(NodeColumnSet columnSet);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -56,17 +56,18 @@ private:
     void buildHeaders();
     void updateMetrics();
     void applyPalette();
-    /// Returns the columns of the current view, except those hidden by setUnusedColumns().
-    QList<NodeColumn> usedColumns() const;
+    /// Returns the columns of the current column set, except those hidden by
+    /// setInapplicableColumns().
+    QList<NodeColumn> applicableColumns() const;
     void updateColumnVisibility();
     void updateColumnWidths();
     int preferredWidth(NodeColumn column) const;
-    void handleRowDrag(int logical, int from, int to);
+    void handleRowDrag(int logicalIndex, int from, int to);
 
     NodeTableModel &m_model;
     NodeDelegate *m_delegate;
-    NodeView m_view = NodeView::RolesAndPorts;
-    QList<NodeColumn> m_unusedColumns;
+    NodeColumnSet m_columnSet = NodeColumnSet::RolesAndPorts;
+    QList<NodeColumn> m_inapplicableColumns;
 };
 
 } // namespace das

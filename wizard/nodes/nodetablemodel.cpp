@@ -13,26 +13,28 @@ namespace das {
 
 namespace {
 
-/// Returns whether `whole` contains all nodes of `part` in the same order.
-bool isSubsequence(const QList<NodePlan> &part, const QList<NodePlan> &whole)
+/// Returns whether `fullList` contains all nodes of `subsequence` in the same order.
+bool isSubsequence(const QList<NodePlan> &subsequence, const QList<NodePlan> &fullList)
 {
     qsizetype matchedCount = 0;
-    for (const NodePlan &node : whole)
-        if (matchedCount < part.size() && part[matchedCount] == node)
+    for (const NodePlan &node : fullList)
+        if (matchedCount < subsequence.size() && subsequence[matchedCount] == node)
             ++matchedCount;
-    return matchedCount == part.size();
+    return matchedCount == subsequence.size();
 }
 
-/// Returns the index after the consecutive nodes, starting at `row`, that `longer` contains and
-/// `shorter` lacks. Returns `row` if both lists have the same node at that index.
-int endOfExtraNodes(const QList<NodePlan> &longer, const QList<NodePlan> &shorter, int row)
+/// Finds the run of nodes that starts at `row` in `longerList` and is absent from `shorterList`,
+/// and returns the index after that run. Returns `row` if both lists have the same node there.
+int endOfUnmatchedRun(const QList<NodePlan> &longerList, const QList<NodePlan> &shorterList,
+                      int row)
 {
-    const qsizetype nextCommonRow = row < shorter.size() ? longer.indexOf(shorter[row], row) : -1;
-    return static_cast<int>(nextCommonRow < 0 ? longer.size() : nextCommonRow);
+    const qsizetype nextCommonRow =
+        row < shorterList.size() ? longerList.indexOf(shorterList[row], row) : -1;
+    return static_cast<int>(nextCommonRow < 0 ? longerList.size() : nextCommonRow);
 }
 
 /// Returns the table columns that show the plan setting at a path such as "nodes/1/port".
-QList<NodeColumn> columnsForKey(const QString &planKey)
+QList<NodeColumn> columnsForSettingPath(const QString &planKey)
 {
     const QString key = planKey.section(u'/', 2, 2);
     QList<NodeColumn> columns;
@@ -44,10 +46,10 @@ QList<NodeColumn> columnsForKey(const QString &planKey)
 
 int alignmentOf(NodeColumn column)
 {
-    const Qt::Alignment side = isNumberColumn(column) ? Qt::AlignRight
-                               : roleOf(column)       ? Qt::AlignHCenter
-                                                      : Qt::AlignLeft;
-    return static_cast<int>(side | Qt::AlignVCenter);
+    const Qt::Alignment horizontalAlignment = isNumberColumn(column) ? Qt::AlignRight
+                                              : roleOf(column)       ? Qt::AlignHCenter
+                                                                     : Qt::AlignLeft;
+    return static_cast<int>(horizontalAlignment | Qt::AlignVCenter);
 }
 
 } // namespace
@@ -56,9 +58,9 @@ NodeTableModel::NodeTableModel(PlanSession &session, QObject *parent)
     : QAbstractTableModel(parent),
       m_session(session)
 {
-    connect(&session, &PlanSession::planChanged, this, &NodeTableModel::sync);
-    connect(&session, &PlanSession::issuesChanged, this, &NodeTableModel::sync);
-    sync();
+    connect(&session, &PlanSession::planChanged, this, &NodeTableModel::syncWithSession);
+    connect(&session, &PlanSession::issuesChanged, this, &NodeTableModel::syncWithSession);
+    syncWithSession();
 }
 
 int NodeTableModel::rowCount(const QModelIndex &parent) const
@@ -91,13 +93,13 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
         if (issue != nullptr)
             return issue->detail.isEmpty() ? issue->message
                                            : issue->message + u'\n' + issue->detail;
-        return isNameColumn(column) && column != NodeColumn::Id ? textOf(index) : QVariant();
+        return isNameOrPathColumn(column) && column != NodeColumn::Id ? textOf(index) : QVariant();
     case Qt::AccessibleTextRole:
         return accessibleText(index);
     case Qt::AccessibleDescriptionRole:
         return issue != nullptr ? issue->message : QVariant();
     case Qt::FontRole:
-        if (isDerived(index)) {
+        if (holdsGeneratedValue(index)) {
             QFont font = QApplication::font();
             font.setItalic(true);
             return font;
@@ -148,7 +150,7 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
         return columnTitle(column);
     if (role == Qt::TextAlignmentRole)
         return alignmentOf(column);
-    return headerHelp(columnHelp(column), role);
+    return columnHelpHeaderData(columnHelp(column), role);
 }
 
 Qt::ItemFlags NodeTableModel::flags(const QModelIndex &index) const
@@ -175,21 +177,21 @@ QModelIndex NodeTableModel::cellForKey(const QString &planKey) const
     const int row = planKey.section(u'/', 1, 1).toInt(&isValidNumber);
     if (!isValidNumber || row < 0 || row >= m_nodes.size())
         return {};
-    return cell(row, columnsForKey(planKey).value(0, NodeColumn::Id));
+    return cell(row, columnsForSettingPath(planKey).value(0, NodeColumn::Id));
 }
 
-std::optional<Severity> NodeTableModel::worstSeverityIn(NodeView view) const
+std::optional<Severity> NodeTableModel::worstSeverityIn(NodeColumnSet columnSet) const
 {
-    const QList<NodeColumn> columns = columnsOf(view);
-    std::optional<Severity> worst;
-    for (auto found = m_issues.cbegin(); found != m_issues.cend(); ++found)
-        if (columns.contains(columnAt(found.key() % kNodeColumnCount)) &&
-            (!worst || *worst < found->severity))
-            worst = found->severity;
-    return worst;
+    const QList<NodeColumn> columns = columnsInSet(columnSet);
+    std::optional<Severity> worstSeverity;
+    for (auto cellIssue = m_issueByCell.cbegin(); cellIssue != m_issueByCell.cend(); ++cellIssue)
+        if (columns.contains(columnAt(cellIssue.key() % kNodeColumnCount)) &&
+            (!worstSeverity || *worstSeverity < cellIssue->severity))
+            worstSeverity = cellIssue->severity;
+    return worstSeverity;
 }
 
-void NodeTableModel::sync()
+void NodeTableModel::syncWithSession()
 {
     m_httpsPortCache.clear();
     const QList<NodePlan> nodes = m_session.plan().nodes;
@@ -209,16 +211,16 @@ void NodeTableModel::syncNodes(const QList<NodePlan> &nodes)
         m_nodes = nodes;
         endResetModel();
     } else if (std::is_permutation(nodes.begin(), nodes.end(), m_nodes.cbegin())) {
-        reorder(nodes);
+        reorderRows(nodes);
     } else {
-        replaceValues(nodes);
+        updateChangedRows(nodes);
     }
 }
 
 void NodeTableModel::insertAddedNodes(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < nodes.size(); ++row) {
-        if (const int end = endOfExtraNodes(nodes, m_nodes, row); end > row) {
+        if (const int end = endOfUnmatchedRun(nodes, m_nodes, row); end > row) {
             beginInsertRows({}, row, end - 1);
             m_nodes = nodes.first(end) + m_nodes.sliced(row);
             endInsertRows();
@@ -229,7 +231,7 @@ void NodeTableModel::insertAddedNodes(const QList<NodePlan> &nodes)
 void NodeTableModel::removeDeletedNodes(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < m_nodes.size(); ++row) {
-        if (const int end = endOfExtraNodes(m_nodes, nodes, row); end > row) {
+        if (const int end = endOfUnmatchedRun(m_nodes, nodes, row); end > row) {
             beginRemoveRows({}, row, end - 1);
             m_nodes.remove(row, end - row);
             endRemoveRows();
@@ -237,28 +239,28 @@ void NodeTableModel::removeDeletedNodes(const QList<NodePlan> &nodes)
     }
 }
 
-void NodeTableModel::reorder(const QList<NodePlan> &nodes)
+void NodeTableModel::reorderRows(const QList<NodePlan> &nodes)
 {
     emit layoutAboutToBeChanged();
-    QList<int> newRows;
-    QList<bool> isTaken(nodes.size(), false);
+    QList<int> newRowByOldRow;
+    QList<bool> isNewRowAssigned(nodes.size(), false);
     for (const NodePlan &node : std::as_const(m_nodes)) {
         int row = 0;
-        while (isTaken[row] || nodes[row] != node)
+        while (isNewRowAssigned[row] || nodes[row] != node)
             ++row;
-        isTaken[row] = true;
-        newRows.append(row);
+        isNewRowAssigned[row] = true;
+        newRowByOldRow.append(row);
     }
     const QModelIndexList oldIndexes = persistentIndexList();
     QModelIndexList newIndexes;
     for (const QModelIndex &oldIndex : oldIndexes)
-        newIndexes.append(index(newRows[oldIndex.row()], oldIndex.column()));
+        newIndexes.append(index(newRowByOldRow[oldIndex.row()], oldIndex.column()));
     m_nodes = nodes;
     changePersistentIndexList(oldIndexes, newIndexes);
     emit layoutChanged();
 }
 
-void NodeTableModel::replaceValues(const QList<NodePlan> &nodes)
+void NodeTableModel::updateChangedRows(const QList<NodePlan> &nodes)
 {
     const QList<NodePlan> oldNodes = m_nodes;
     m_nodes = nodes;
@@ -269,33 +271,33 @@ void NodeTableModel::replaceValues(const QList<NodePlan> &nodes)
 
 void NodeTableModel::syncIssues()
 {
-    const bool hadIssues = !m_issues.isEmpty();
-    m_issues.clear();
+    const bool hadIssues = !m_issueByCell.isEmpty();
+    m_issueByCell.clear();
     // Issues are sorted with errors first, so the first issue of a cell is its most severe one.
     for (const Issue &issue : m_session.issuesUnder({u"nodes"_s})) {
         const QModelIndex first = cellForKey(issue.where);
         if (!first.isValid())
             continue;
-        QList<NodeColumn> columns = columnsForKey(issue.where);
+        QList<NodeColumn> columns = columnsForSettingPath(issue.where);
         // If two nodes use the same port, also highlight the address cell, because changing the
         // address is another way to resolve the conflict.
         if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
             columns.append(NodeColumn::Address);
         for (const NodeColumn column : std::as_const(columns)) {
             const int key = first.row() * kNodeColumnCount + static_cast<int>(column);
-            if (!m_issues.contains(key))
-                m_issues.insert(key, issue);
+            if (!m_issueByCell.contains(key))
+                m_issueByCell.insert(key, issue);
         }
     }
-    if (!m_nodes.isEmpty() && (hadIssues || !m_issues.isEmpty()))
+    if (!m_nodes.isEmpty() && (hadIssues || !m_issueByCell.isEmpty()))
         emit dataChanged(index(0, 0), index(rowCount() - 1, kNodeColumnCount - 1),
                          {Qt::ToolTipRole, Qt::AccessibleDescriptionRole, SeverityRole});
 }
 
 const Issue *NodeTableModel::issueAt(const QModelIndex &index) const
 {
-    const auto found = m_issues.constFind(index.row() * kNodeColumnCount + index.column());
-    return found == m_issues.constEnd() ? nullptr : &*found;
+    const auto cellIssue = m_issueByCell.constFind(index.row() * kNodeColumnCount + index.column());
+    return cellIssue == m_issueByCell.constEnd() ? nullptr : &*cellIssue;
 }
 
 QVariant NodeTableModel::textOf(const QModelIndex &index) const
@@ -309,12 +311,12 @@ QVariant NodeTableModel::textOf(const QModelIndex &index) const
 
 /// Returns whether the cell holds a value that was generated from the node's name and address. Such
 /// a value is updated automatically until the user overrides it.
-bool NodeTableModel::isDerived(const QModelIndex &index) const
+bool NodeTableModel::holdsGeneratedValue(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
     const bool isUpdatedAutomatically =
         column == NodeColumn::Home ? m_session.isNew() : m_session.updatesDerivedValues();
-    if (!isUpdatedAutomatically || !isNameColumn(column) || column == NodeColumn::Id)
+    if (!isUpdatedAutomatically || !isNameOrPathColumn(column) || column == NodeColumn::Id)
         return false;
     NodePlan scratchNode = m_nodes[index.row()];
     const QString text = cellText(scratchNode, column);
@@ -340,8 +342,9 @@ QString NodeTableModel::httpsPort(int row) const
     if (cachedPort != m_httpsPortCache.constEnd())
         return *cachedPort;
     const QList<EffectivePort> ports = effectivePorts(*profile, m_session.plan(), m_nodes[row]);
-    const auto https = std::ranges::find(ports, u"https"_s, &EffectivePort::id);
-    const QString text = https == ports.end() ? QString() : QString::number(https->number);
+    const auto httpsPortEntry = std::ranges::find(ports, u"https"_s, &EffectivePort::id);
+    const QString text =
+        httpsPortEntry == ports.end() ? QString() : QString::number(httpsPortEntry->number);
     m_httpsPortCache.insert(row, text);
     return text;
 }

@@ -35,31 +35,31 @@ public:
     /// Returns the cell for a plan key such as "nodes/1/port", or the node's ID cell if no column
     /// matches. Returns an invalid index if the key does not refer to an existing node.
     QModelIndex cellForKey(const QString &planKey) const;
-    /// Returns the highest severity among the cells of `view`, or std::nullopt if none has an
+    /// Returns the highest severity among the cells of `columnSet`, or std::nullopt if none has an
     /// issue.
-    std::optional<Severity> worstSeverityIn(NodeView view) const;
+    std::optional<Severity> worstSeverityIn(NodeColumnSet columnSet) const;
 
     /// Updates the model from the session's current plan and issues.
-    void sync();
+    void syncWithSession();
 
 private:
     void syncNodes(const QList<NodePlan> &nodes);
     void insertAddedNodes(const QList<NodePlan> &nodes);
     void removeDeletedNodes(const QList<NodePlan> &nodes);
-    void reorder(const QList<NodePlan> &nodes);
-    void replaceValues(const QList<NodePlan> &nodes);
+    void reorderRows(const QList<NodePlan> &nodes);
+    void updateChangedRows(const QList<NodePlan> &nodes);
     void syncIssues();
     const Issue *issueAt(const QModelIndex &index) const;
     QVariant textOf(const QModelIndex &index) const;
-    bool isDerived(const QModelIndex &index) const;
+    bool holdsGeneratedValue(const QModelIndex &index) const;
     QVariant accessibleText(const QModelIndex &index) const;
     QString httpsPort(int row) const;
 
     PlanSession &m_session;
     QList<NodePlan> m_nodes;
     /// The most severe issue of each cell, keyed by row * kNodeColumnCount + column.
-    QHash<int, Issue> m_issues;
-    /// The text of the HTTPS column, keyed by row. sync() clears this cache.
+    QHash<int, Issue> m_issueByCell;
+    /// The text of the HTTPS column, keyed by row. syncWithSession() clears this cache.
     mutable QHash<int, QString> m_httpsPortCache;
 };
 

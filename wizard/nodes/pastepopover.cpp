@@ -25,21 +25,21 @@ namespace {
 /// chooses what each column contains.
 constexpr int kMaxVisibleRows = 9;
 
-void applySecondaryStyle(QStandardItem &item)
+void applyMutedTextStyle(QStandardItem &item)
 {
-    item.setForeground(secondaryText(QApplication::palette(), QPalette::Base));
+    item.setForeground(secondaryTextColour(QApplication::palette(), QPalette::Base));
 }
 
 /// Styles the item as a value that was generated rather than pasted: italic secondary text.
-void applyGeneratedStyle(QStandardItem &item)
+void applyGeneratedValueStyle(QStandardItem &item)
 {
-    applySecondaryStyle(item);
+    applyMutedTextStyle(item);
     QFont font = QApplication::font();
     font.setItalic(true);
     item.setFont(font);
 }
 
-QStandardItem *newItem(const QString &text)
+QStandardItem *newReadOnlyItem(const QString &text)
 {
     auto *item = new QStandardItem(text);
     item->setEditable(false);
@@ -48,15 +48,16 @@ QStandardItem *newItem(const QString &text)
 
 /// Returns whether the two nodes have different values for the node property `target`.
 bool nodesDifferInProperty(const PasteTarget &target, const NodePlan &pastedNode,
-                           const NodePlan &other)
+                           const NodePlan &existingNode)
 {
     if (target.isRoleList)
-        return pastedNode.roles != other.roles;
-    return target.column && cellText(pastedNode, *target.column) != cellText(other, *target.column);
+        return pastedNode.roles != existingNode.roles;
+    return target.column &&
+           cellText(pastedNode, *target.column) != cellText(existingNode, *target.column);
 }
 
 /// Creates the cell that shows whether a pasted row is new, changed, unchanged or skipped.
-QStandardItem *newStateItem(const PastedNode &pastedNode, const QList<NodePlan> &existingNodes)
+QStandardItem *newRowStatusItem(const PastedNode &pastedNode, const QList<NodePlan> &existingNodes)
 {
     StateText state{u"hint"_s, PastePopover::tr("Changed")};
     if (!pastedNode.skipReason.isEmpty())
@@ -65,7 +66,7 @@ QStandardItem *newStateItem(const PastedNode &pastedNode, const QList<NodePlan> 
         state = {u"add"_s, PastePopover::tr("New")};
     else if (existingNodes[pastedNode.index] == pastedNode.node)
         state = {{}, PastePopover::tr("Unchanged")};
-    QStandardItem *item = newItem(state.words);
+    QStandardItem *item = newReadOnlyItem(state.words);
     if (!state.icon.isEmpty())
         item->setIcon(icon(state.icon));
     item->setToolTip(pastedNode.skipReason);
@@ -86,9 +87,9 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
 {
     setObjectName(u"pastePopover"_s);
     QVBoxLayout *column = createTitledLayout(tr("Paste rows"));
-    m_title = qobject_cast<QLabel *>(column->itemAt(0)->widget());
-    m_explanation = new SecondaryLabel;
-    column->addWidget(m_explanation);
+    m_titleLabel = qobject_cast<QLabel *>(column->itemAt(0)->widget());
+    m_explanationLabel = new SecondaryLabel;
+    column->addWidget(m_explanationLabel);
     m_table->setAccessibleName(tr("Preview"));
     m_table->setModel(m_model);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
@@ -104,17 +105,18 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
             Qt::QueuedConnection);
     });
     column->addWidget(m_table);
-    column->addLayout(buildModeRow());
+    column->addLayout(buildUpdateOrAddRow());
     column->addLayout(buildFooter());
 }
 
 void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
-    m_paste = analysePaste(m_session.plan(), cells);
-    m_modeButtons->button(m_paste.updatesExistingNodes ? 1 : 0)->setChecked(true);
-    m_title->setText(tr("Paste %n rows", nullptr, static_cast<int>(m_paste.rows.size())));
-    m_explanation->setText(
-        m_paste.hasTitles
+    m_pastedTable = analysePaste(m_session.plan(), cells);
+    m_updateOrAddButtons->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
+    m_titleLabel->setText(
+        tr("Paste %n rows", nullptr, static_cast<int>(m_pastedTable.rows.size())));
+    m_explanationLabel->setText(
+        m_pastedTable.hasTitleRow
             ? tr("The first row you copied names the columns. Nothing changes until you paste.")
             : tr("In the first row, choose what each column contains. Nothing changes until you "
                  "paste."));
@@ -124,27 +126,27 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
     m_table->setCurrentIndex(m_model->index(0, 1));
 }
 
-QLayout *PastePopover::buildModeRow()
+QLayout *PastePopover::buildUpdateOrAddRow()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_modeRow = new QWidget;
-    auto *modeLayout = newLayout<QHBoxLayout>(m_modeRow);
-    m_modeLabel = new QLabel;
-    modeLayout->addWidget(m_modeLabel);
-    m_modeButtons = new QButtonGroup(this);
+    m_updateOrAddRow = new QWidget;
+    auto *updateOrAddLayout = newLayout<QHBoxLayout>(m_updateOrAddRow);
+    m_updateOrAddLabel = new QLabel;
+    updateOrAddLayout->addWidget(m_updateOrAddLabel);
+    m_updateOrAddButtons = new QButtonGroup(this);
     const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_modeButtons->addButton(button, id);
-        modeLayout->addWidget(button);
+        m_updateOrAddButtons->addButton(button, id);
+        updateOrAddLayout->addWidget(button);
     };
     addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
     addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_modeButtons, &QButtonGroup::idClicked, this, [this](int id) {
-        m_paste.updatesExistingNodes = id == 1;
+    connect(m_updateOrAddButtons, &QButtonGroup::idClicked, this, [this](int id) {
+        m_pastedTable.updatesExistingNodes = id == 1;
         refresh();
     });
-    row->addWidget(m_modeRow);
+    row->addWidget(m_updateOrAddRow);
     row->addStretch();
     return row;
 }
@@ -152,14 +154,14 @@ QLayout *PastePopover::buildModeRow()
 QLayout *PastePopover::buildFooter()
 {
     auto *footer = newLayout<QHBoxLayout>();
-    m_generatedNote = new SecondaryLabel(
+    m_generatedValuesLabel = new SecondaryLabel(
         tr("Values in italics were generated from the name and the other nodes."));
-    // The large stretch factor gives the spare width to the note rather than to the spacer.
-    footer->addWidget(m_generatedNote, 1000);
+    // The large stretch factor gives the footer's spare width to the label, not to the spacer.
+    footer->addWidget(m_generatedValuesLabel, 1000);
     footer->addStretch(1);
-    QPushButton *cancel = newButton(tr("Cancel"), u"pasteCancelButton"_s);
-    connect(cancel, &QPushButton::clicked, this, &PastePopover::closeAndReturnFocus);
-    footer->addWidget(cancel);
+    QPushButton *cancelButton = newButton(tr("Cancel"), u"pasteCancelButton"_s);
+    connect(cancelButton, &QPushButton::clicked, this, &PastePopover::closeAndReturnFocus);
+    footer->addWidget(cancelButton);
     m_acceptButton = newButton({}, u"pasteAcceptButton"_s);
     connect(m_acceptButton, &QPushButton::clicked, this, &PastePopover::accept);
     footer->addWidget(m_acceptButton);
@@ -169,7 +171,7 @@ QLayout *PastePopover::buildFooter()
 void PastePopover::setColumnTarget(int column, int targetIndex)
 {
     const PasteTarget newTarget = allPasteTargets().value(targetIndex);
-    QList<PasteTarget> &targets = m_paste.targets;
+    QList<PasteTarget> &targets = m_pastedTable.targets;
     if (column < 1 || column > targets.size())
         return;
     // A node property can come from only one pasted column. If another column was assigned to this
@@ -183,74 +185,74 @@ void PastePopover::setColumnTarget(int column, int targetIndex)
 
 void PastePopover::refresh()
 {
-    m_nodes = previewPastedNodes(m_session.plan(), m_session.profile(), m_paste);
+    m_pastedNodes = previewPastedNodes(m_session.plan(), m_session.profile(), m_pastedTable);
     QList<NodeColumn> generatedColumns;
     for (const NodeColumn column : {NodeColumn::Id, NodeColumn::Port, NodeColumn::Home}) {
-        if (!m_paste.hasColumn(column))
+        if (!m_pastedTable.hasColumn(column))
             generatedColumns.append(column);
     }
     m_model->clear();
     QStringList titles{tr("Action")};
-    titles += m_paste.titles;
+    titles += m_pastedTable.titles;
     for (const NodeColumn column : std::as_const(generatedColumns))
         titles.append(columnTitle(column));
     m_model->setHorizontalHeaderLabels(titles);
-    appendTargetRow(generatedColumns);
-    for (int row = 0; row < m_nodes.size(); ++row)
+    appendColumnMappingRow(generatedColumns);
+    for (int row = 0; row < m_pastedNodes.size(); ++row)
         appendNodeRow(row, generatedColumns);
     m_table->setVisibleRowRange(2, kMaxVisibleRows);
     m_table->fitColumnsToWidth();
     updateFooter();
 }
 
-void PastePopover::appendTargetRow(const QList<NodeColumn> &generatedColumns)
+void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &generatedColumns)
 {
-    QStringList choices;
+    QStringList targetTitles;
     for (const PasteTarget &target : allPasteTargets())
-        choices.append(pasteTargetTitle(target));
-    QList<QStandardItem *> cells{newItem(tr("Column"))};
-    applySecondaryStyle(*cells.first());
-    for (const PasteTarget &target : std::as_const(m_paste.targets)) {
+        targetTitles.append(pasteTargetTitle(target));
+    QList<QStandardItem *> cells{newReadOnlyItem(tr("Column"))};
+    applyMutedTextStyle(*cells.first());
+    for (const PasteTarget &target : std::as_const(m_pastedTable.targets)) {
         auto *item = new QStandardItem(pasteTargetTitle(target));
-        item->setData(choices, CellDelegate::ChoicesRole);
+        item->setData(targetTitles, CellDelegate::ChoicesRole);
         item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         cells.append(item);
     }
-    const bool addsNodes = std::ranges::any_of(m_nodes, [this](const PastedNode &pastedNode) {
+    const bool addsNodes = std::ranges::any_of(m_pastedNodes, [this](const PastedNode &pastedNode) {
         return pastedNode.index >= m_session.plan().nodes.size();
     });
     for (qsizetype i = 0; i < generatedColumns.size(); ++i) {
-        cells.append(newItem(addsNodes ? tr("Generated") : tr("Unchanged")));
-        applyGeneratedStyle(*cells.last());
+        cells.append(newReadOnlyItem(addsNodes ? tr("Generated") : tr("Unchanged")));
+        applyGeneratedValueStyle(*cells.last());
     }
     m_model->appendRow(cells);
 }
 
 void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColumns)
 {
-    const PastedNode &pastedNode = m_nodes[row];
+    const PastedNode &pastedNode = m_pastedNodes[row];
     const QList<NodePlan> &existingNodes = m_session.plan().nodes;
     const bool isNew = pastedNode.index >= existingNodes.size();
-    const bool isSkipped = !pastedNode.skipReason.isEmpty();
-    QList<QStandardItem *> cells{newStateItem(pastedNode, existingNodes)};
-    for (qsizetype i = 0; i < m_paste.targets.size(); ++i) {
-        const PasteTarget &target = m_paste.targets[i];
-        QStandardItem *item = newItem(m_paste.rows[row].value(i));
-        if (!isSkipped && !isNew &&
+    const bool isRowSkipped = !pastedNode.skipReason.isEmpty();
+    QList<QStandardItem *> cells{newRowStatusItem(pastedNode, existingNodes)};
+    for (qsizetype i = 0; i < m_pastedTable.targets.size(); ++i) {
+        const PasteTarget &target = m_pastedTable.targets[i];
+        QStandardItem *item = newReadOnlyItem(m_pastedTable.rows[row].value(i));
+        if (!isRowSkipped && !isNew &&
             nodesDifferInProperty(target, pastedNode.node, existingNodes[pastedNode.index]))
             item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-        if (target == PasteTarget() || isSkipped)
-            applySecondaryStyle(*item);
+        if (target == PasteTarget() || isRowSkipped)
+            applyMutedTextStyle(*item);
         cells.append(item);
     }
     for (const NodeColumn column : generatedColumns) {
-        cells.append(newItem(isSkipped ? QString() : cellText(pastedNode.node, column)));
+        cells.append(newReadOnlyItem(isRowSkipped ? QString() : cellText(pastedNode.node, column)));
         const bool isDerived =
             isNew || cells.last()->text() != cellText(existingNodes[pastedNode.index], column);
         if (isDerived)
-            applyGeneratedStyle(*cells.last());
+            applyGeneratedValueStyle(*cells.last());
         else
-            applySecondaryStyle(*cells.last());
+            applyMutedTextStyle(*cells.last());
     }
     m_model->appendRow(cells);
 }
@@ -258,32 +260,34 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColu
 void PastePopover::updateFooter()
 {
     const QList<NodePlan> &existingNodes = m_session.plan().nodes;
-    int addedCount = 0;
-    int changedCount = 0;
-    for (const PastedNode &pastedNode : std::as_const(m_nodes)) {
+    int addedNodeCount = 0;
+    int changedNodeCount = 0;
+    for (const PastedNode &pastedNode : std::as_const(m_pastedNodes)) {
         if (!pastedNode.skipReason.isEmpty())
             continue;
         if (pastedNode.index >= existingNodes.size())
-            ++addedCount;
+            ++addedNodeCount;
         else if (existingNodes[pastedNode.index] != pastedNode.node)
-            ++changedCount;
+            ++changedNodeCount;
     }
-    m_acceptButton->setText(addedCount > 0 && changedCount > 0
-                                ? tr("A&dd %1, change %2").arg(addedCount).arg(changedCount)
-                            : changedCount > 0 ? tr("&Change %n nodes", nullptr, changedCount)
-                                               : tr("A&dd %n nodes", nullptr, addedCount));
-    m_acceptButton->setEnabled(addedCount + changedCount > 0);
-    m_generatedNote->setVisible(addedCount > 0);
-    const bool hasNames = m_paste.hasColumn(NodeColumn::Id);
-    m_modeLabel->setText(hasNames ? tr("If a name exists:") : tr("If a node exists:"));
-    m_modeRow->setVisible(!existingNodes.isEmpty());
+    m_acceptButton->setText(addedNodeCount > 0 && changedNodeCount > 0
+                                ? tr("A&dd %1, change %2").arg(addedNodeCount).arg(changedNodeCount)
+                            : changedNodeCount > 0
+                                ? tr("&Change %n nodes", nullptr, changedNodeCount)
+                                : tr("A&dd %n nodes", nullptr, addedNodeCount));
+    m_acceptButton->setEnabled(addedNodeCount + changedNodeCount > 0);
+    m_generatedValuesLabel->setVisible(addedNodeCount > 0);
+    const bool hasNodeNameColumn = m_pastedTable.hasColumn(NodeColumn::Id);
+    m_updateOrAddLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
+                                                  : tr("If a node exists:"));
+    m_updateOrAddRow->setVisible(!existingNodes.isEmpty());
 }
 
 void PastePopover::accept()
 {
     if (!m_acceptButton->isEnabled())
         return;
-    const QList<PastedNode> nodes = m_nodes;
+    const QList<PastedNode> nodes = m_pastedNodes;
     closeAndReturnFocus();
     emit accepted(nodes);
 }

@@ -32,25 +32,25 @@ protected:
     void accept() override;
 
 private:
-    QLayout *buildModeRow();
+    QLayout *buildUpdateOrAddRow();
     QLayout *buildFooter();
     void setColumnTarget(int column, int targetIndex);
     void refresh();
-    void appendTargetRow(const QList<NodeColumn> &generatedColumns);
+    void appendColumnMappingRow(const QList<NodeColumn> &generatedColumns);
     void appendNodeRow(int row, const QList<NodeColumn> &generatedColumns);
     void updateFooter();
 
     PlanSession &m_session;
-    NodePaste m_paste;
-    QList<PastedNode> m_nodes;
-    QLabel *m_title = nullptr;
-    QLabel *m_explanation = nullptr;
+    PastedTable m_pastedTable;
+    QList<PastedNode> m_pastedNodes;
+    QLabel *m_titleLabel = nullptr;
+    QLabel *m_explanationLabel = nullptr;
     QStandardItemModel *m_model;
     PlanTable *m_table;
-    QWidget *m_modeRow = nullptr;
-    QLabel *m_modeLabel = nullptr;
-    QButtonGroup *m_modeButtons = nullptr;
-    QLabel *m_generatedNote = nullptr;
+    QWidget *m_updateOrAddRow = nullptr;
+    QLabel *m_updateOrAddLabel = nullptr;
+    QButtonGroup *m_updateOrAddButtons = nullptr;
+    QLabel *m_generatedValuesLabel = nullptr;
     QPushButton *m_acceptButton = nullptr;
 };
 

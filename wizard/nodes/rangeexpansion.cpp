@@ -21,28 +21,30 @@ tl::unexpected<Error> tooManyValuesError(qsizetype position)
     return rangeError(Text::tr("The range has more than %1 nodes").arg(kMaxRangeSize), position);
 }
 
-bool isDigits(QStringView part)
+bool isDigits(QStringView text)
 {
-    return !part.isEmpty() && part.size() <= 9 &&
-           std::ranges::all_of(part, [](QChar c) { return c >= u'0' && c <= u'9'; });
+    return !text.isEmpty() && text.size() <= 9 &&
+           std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
 }
 
 /// Expands one comma-separated item within brackets: a single number or a range such as "1-3".
-Result<QStringList> expandItem(QStringView item, qsizetype position)
+Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype position)
 {
-    const qsizetype hyphen = item.indexOf(u'-');
-    const QStringView first = hyphen < 0 ? item : item.first(hyphen);
-    const QStringView last = hyphen < 0 ? item : item.sliced(hyphen + 1);
+    const qsizetype hyphenIndex = numberRange.indexOf(u'-');
+    const QStringView first = hyphenIndex < 0 ? numberRange : numberRange.first(hyphenIndex);
+    const QStringView lastNumberText =
+        hyphenIndex < 0 ? numberRange : numberRange.sliced(hyphenIndex + 1);
     if (!isDigits(first))
         return rangeError(first.isEmpty() ? Text::tr("A number is missing")
                                           : Text::tr("\"%1\" is not a number").arg(first),
                           position);
-    if (!isDigits(last))
-        return rangeError(last.isEmpty() ? Text::tr("The end of the range is missing")
-                                         : Text::tr("\"%1\" is not a number").arg(last),
-                          position + hyphen + 1);
+    if (!isDigits(lastNumberText))
+        return rangeError(lastNumberText.isEmpty()
+                              ? Text::tr("The end of the range is missing")
+                              : Text::tr("\"%1\" is not a number").arg(lastNumberText),
+                          position + hyphenIndex + 1);
     const int from = first.toInt();
-    const int to = last.toInt();
+    const int to = lastNumberText.toInt();
     if (to < from)
         return rangeError(
             Text::tr("The range ends before it begins: %1 is less than %2").arg(to).arg(from),
@@ -60,9 +62,9 @@ Result<QStringList> expandItem(QStringView item, qsizetype position)
 Result<QStringList> expandBracket(QStringView bracketContent, qsizetype position)
 {
     QStringList values;
-    for (const QStringView item : bracketContent.split(u',')) {
-        const qsizetype offset = position + (item.data() - bracketContent.data());
-        const Result<QStringList> expandedValues = expandItem(item.trimmed(), offset);
+    for (const QStringView numberRange : bracketContent.split(u',')) {
+        const qsizetype offset = position + (numberRange.data() - bracketContent.data());
+        const Result<QStringList> expandedValues = expandNumberRange(numberRange.trimmed(), offset);
         if (!expandedValues)
             return expandedValues;
         values += *expandedValues;
@@ -74,41 +76,42 @@ Result<QStringList> expandBracket(QStringView bracketContent, qsizetype position
 Result<QStringList> expandPattern(QStringView pattern, qsizetype position)
 {
     QStringList values{QString()};
-    const auto append = [&values](const QStringList &suffixes) {
-        QStringList combinedValues;
+    const auto appendSuffixes = [&values](const QStringList &suffixes) {
+        QStringList valuesWithSuffixes;
         for (const QString &value : std::as_const(values))
             for (const QString &suffix : suffixes)
-                combinedValues.append(value + suffix);
-        values = combinedValues;
+                valuesWithSuffixes.append(value + suffix);
+        values = valuesWithSuffixes;
     };
     qsizetype offset = 0;
     while (offset < pattern.size()) {
-        const qsizetype openBracket = pattern.indexOf(u'[', offset);
-        const QStringView literalText =
-            pattern.sliced(offset, (openBracket < 0 ? pattern.size() : openBracket) - offset);
-        if (const qsizetype strayBracket = literalText.indexOf(u']'); strayBracket >= 0)
+        const qsizetype openBracketIndex = pattern.indexOf(u'[', offset);
+        const QStringView literalText = pattern.sliced(
+            offset, (openBracketIndex < 0 ? pattern.size() : openBracketIndex) - offset);
+        if (const qsizetype strayBracketIndex = literalText.indexOf(u']'); strayBracketIndex >= 0)
             return rangeError(Text::tr("The bracket \"[\" is missing"),
-                              position + offset + strayBracket);
-        append({literalText.toString()});
-        if (openBracket < 0)
+                              position + offset + strayBracketIndex);
+        appendSuffixes({literalText.toString()});
+        if (openBracketIndex < 0)
             break;
-        const qsizetype closeBracket = pattern.indexOf(u']', openBracket);
-        if (closeBracket < 0)
-            return rangeError(Text::tr("The bracket \"]\" is missing"), position + openBracket);
-        const Result<QStringList> suffixes =
-            expandBracket(pattern.sliced(openBracket + 1, closeBracket - openBracket - 1),
-                          position + openBracket + 1);
+        const qsizetype closeBracketIndex = pattern.indexOf(u']', openBracketIndex);
+        if (closeBracketIndex < 0)
+            return rangeError(Text::tr("The bracket \"]\" is missing"),
+                              position + openBracketIndex);
+        const Result<QStringList> suffixes = expandBracket(
+            pattern.sliced(openBracketIndex + 1, closeBracketIndex - openBracketIndex - 1),
+            position + openBracketIndex + 1);
         if (!suffixes)
             return suffixes;
         if (values.size() * suffixes->size() > kMaxRangeSize)
-            return tooManyValuesError(position + openBracket);
-        append(*suffixes);
-        offset = closeBracket + 1;
+            return tooManyValuesError(position + openBracketIndex);
+        appendSuffixes(*suffixes);
+        offset = closeBracketIndex + 1;
     }
     return values;
 }
 
-bool isSeparator(QChar c)
+bool isPatternSeparator(QChar c)
 {
     return c == u',' || c.isSpace();
 }
@@ -118,26 +121,26 @@ bool isSeparator(QChar c)
 Result<QStringList> expandRange(const QString &text)
 {
     QStringList values;
-    qsizetype begin = 0;
+    qsizetype patternStart = 0;
     bool isInBrackets = false;
     for (qsizetype i = 0; i <= text.size(); ++i) {
-        const bool isEnd = i == text.size();
-        if (!isEnd && text[i] == u'[')
+        const bool isEndOfText = i == text.size();
+        if (!isEndOfText && text[i] == u'[')
             isInBrackets = true;
-        else if (!isEnd && text[i] == u']')
+        else if (!isEndOfText && text[i] == u']')
             isInBrackets = false;
-        if (!isEnd && (isInBrackets || !isSeparator(text[i])))
+        if (!isEndOfText && (isInBrackets || !isPatternSeparator(text[i])))
             continue;
-        if (i > begin) {
-            const Result<QStringList> expandedValues =
-                expandPattern(QStringView(text).sliced(begin, i - begin), begin);
+        if (i > patternStart) {
+            const Result<QStringList> expandedValues = expandPattern(
+                QStringView(text).sliced(patternStart, i - patternStart), patternStart);
             if (!expandedValues)
                 return expandedValues;
             values += *expandedValues;
             if (values.size() > kMaxRangeSize)
-                return tooManyValuesError(begin);
+                return tooManyValuesError(patternStart);
         }
-        begin = i + 1;
+        patternStart = i + 1;
     }
     return values;
 }

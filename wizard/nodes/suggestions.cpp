@@ -15,26 +15,28 @@ namespace {
 /// before the first dot or slash, then the last number anywhere.
 QRegularExpressionMatch findNumberToIncrement(const QString &text)
 {
-    static const QRegularExpression numberAtEnd(u"[0-9]{1,9}\\z"_s);
-    static const QRegularExpression numberInFirstLabel(u"\\A[^./]*?([0-9]{1,9})(?=[./])"_s);
-    static const QRegularExpression lastNumber(u"[0-9]{1,9}(?!.*[0-9])"_s);
-    for (const QRegularExpression &expression : {numberAtEnd, numberInFirstLabel, lastNumber})
+    static const QRegularExpression trailingNumberPattern(u"[0-9]{1,9}\\z"_s);
+    static const QRegularExpression numberBeforeDotOrSlash(u"\\A[^./]*?([0-9]{1,9})(?=[./])"_s);
+    static const QRegularExpression lastNumberPattern(u"[0-9]{1,9}(?!.*[0-9])"_s);
+    for (const QRegularExpression &expression :
+         {trailingNumberPattern, numberBeforeDotOrSlash, lastNumberPattern})
         if (const QRegularExpressionMatch match = expression.match(text); match.hasMatch())
             return match;
     return {};
 }
 
-QString withNumberIncremented(const QString &text, qsizetype position, qsizetype length, int steps)
+QString withNumberIncremented(const QString &text, qsizetype position, qsizetype length,
+                              int increment)
 {
     const QString digits = text.mid(position, length);
     const int width = digits.startsWith(u'0') ? static_cast<int>(length) : 0;
     QString result = text;
     return result.replace(position, length,
-                          u"%1"_s.arg(digits.toInt() + steps, width, 10, QLatin1Char('0')));
+                          u"%1"_s.arg(digits.toInt() + increment, width, 10, QLatin1Char('0')));
 }
 
 /// Returns `id` reduced to the characters used in database names: letters, digits and underscores.
-QString databaseSafeId(QString id)
+QString toDatabaseIdentifier(QString id)
 {
     static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9_]"_s);
     return id.remove(invalidCharacters);
@@ -44,8 +46,8 @@ QString databaseSafeId(QString id)
 /// nothing was replaced.
 QString withWordEndingReplaced(const QString &text, const QString &from, const QString &to)
 {
-    // If `from` is shorter than this, it must match a whole word, because a very short node ID
-    // could be the ending of an unrelated word by chance.
+    // A text to replace that is shorter than this must match a whole word. Otherwise, a node ID
+    // such as "a" would match the end of "data".
     constexpr qsizetype kMinSuffixLength = 3;
     const auto isPartOfWord = [&text](qsizetype position) {
         return position >= 0 && position < text.size() && text[position].isLetterOrNumber();
@@ -66,7 +68,7 @@ QString withWordEndingReplaced(const QString &text, const QString &from, const Q
     return endOfLastMatch == 0 ? QString() : result + text.sliced(endOfLastMatch);
 }
 
-QStringList nodeValues(const ClusterPlan &plan, QString NodePlan::*member)
+QStringList memberValuesOfNodes(const ClusterPlan &plan, QString NodePlan::*member)
 {
     QStringList values;
     for (const NodePlan &node : plan.nodes)
@@ -74,45 +76,46 @@ QStringList nodeValues(const ClusterPlan &plan, QString NodePlan::*member)
     return values;
 }
 
-/// Returns the installation folder that all analyzers have, which a new analyzer at `address`
-/// should get too (facts: spark, different folders). Returns an empty string if their folders
-/// differ, or if a node at that address already uses the folder.
-QString commonAnalyzerHome(const ClusterPlan &plan, const QString &address)
+/// Returns the installation folder for a new analyzer at `address`: the folder that all existing
+/// analyzers use, because Spark expects one path (facts: spark, different folders). Returns an
+/// empty string if the analyzers use different folders, or if the folder is taken at `address`.
+QString commonAnalyzerFolder(const ClusterPlan &plan, const QString &address)
 {
     const QList<NodePlan> analyzers = plan.nodesWith(Role::Analyzer);
     if (analyzers.isEmpty() || haveDifferentHomes(analyzers))
         return {};
     const QString home = analyzers.first().home;
-    const bool isTaken = std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
+    const bool isFolderTaken = std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
         return !address.isEmpty() && node.ip == address && node.home == home;
     });
-    return isTaken ? QString() : home;
+    return isFolderTaken ? QString() : home;
 }
 
 } // namespace
 
-QString incrementedName(const QString &text, int steps)
+QString incrementedName(const QString &text, int increment)
 {
-    if (steps == 0 || text.isEmpty())
+    if (increment == 0 || text.isEmpty())
         return text;
     const QRegularExpressionMatch match = findNumberToIncrement(text);
     if (!match.hasMatch()) {
-        const qsizetype dot = text.indexOf(u'.');
-        return QString(text).insert(dot < 0 ? text.size() : dot, QString::number(steps + 1));
+        const qsizetype firstDotIndex = text.indexOf(u'.');
+        return QString(text).insert(firstDotIndex < 0 ? text.size() : firstDotIndex,
+                                    QString::number(increment + 1));
     }
-    const int group = match.lastCapturedIndex();
-    return withNumberIncremented(text, match.capturedStart(group), match.capturedLength(group),
-                                 steps);
+    const int numberCaptureGroup = match.lastCapturedIndex();
+    return withNumberIncremented(text, match.capturedStart(numberCaptureGroup),
+                                 match.capturedLength(numberCaptureGroup), increment);
 }
 
-QString incrementedAddress(const QString &address, int steps)
+QString incrementedAddress(const QString &address, int increment)
 {
     if (!isIpv4(address))
-        return incrementedName(address, steps);
+        return incrementedName(address, increment);
     quint32 number = 0;
     for (const QString &part : address.split(u'.'))
         number = number * 256 + part.toUInt();
-    for (int i = 0; i < steps; ++i) {
+    for (int i = 0; i < increment; ++i) {
         do
             ++number;
         while (number % 256 == 0 || number % 256 == 255);
@@ -123,34 +126,34 @@ QString incrementedAddress(const QString &address, int steps)
         .arg(number & 255);
 }
 
-QString incrementedFolder(const QString &folder, int steps)
+QString incrementedFolder(const QString &folder, int increment)
 {
     static const QRegularExpression number(u"(?<![0-9.])[0-9]{1,9}(?=/?\\z)"_s);
     const QRegularExpressionMatch match = number.match(folder);
-    return match.hasMatch()
-               ? withNumberIncremented(folder, match.capturedStart(), match.capturedLength(), steps)
-               : folder;
+    return match.hasMatch() ? withNumberIncremented(folder, match.capturedStart(),
+                                                    match.capturedLength(), increment)
+                            : folder;
 }
 
 QString firstUnusedName(const QString &name, const QStringList &usedNames)
 {
-    QString candidate = name;
-    for (int steps = 1; usedNames.contains(candidate, Qt::CaseInsensitive); ++steps)
-        candidate = incrementedName(name, steps);
-    return candidate;
+    QString candidateName = name;
+    for (int increment = 1; usedNames.contains(candidateName, Qt::CaseInsensitive); ++increment)
+        candidateName = incrementedName(name, increment);
+    return candidateName;
 }
 
 QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id)
 {
-    return firstUnusedName(id, nodeValues(plan, &NodePlan::id));
+    return firstUnusedName(id, memberValuesOfNodes(plan, &NodePlan::id));
 }
 
 QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId)
 {
-    const QString renamed = withWordEndingReplaced(text, fromId, toId);
-    return renamed.isNull()
-               ? withWordEndingReplaced(text, databaseSafeId(fromId), databaseSafeId(toId))
-               : renamed;
+    const QString textWithNewId = withWordEndingReplaced(text, fromId, toId);
+    return textWithNewId.isNull() ? withWordEndingReplaced(text, toDatabaseIdentifier(fromId),
+                                                           toDatabaseIdentifier(toId))
+                                  : textWithNewId;
 }
 
 NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles)
@@ -176,14 +179,14 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
     node.id = firstUnusedNodeId(plan, incrementedName(templateNode->id, 1));
     node.roles = templateNode->roles;
     node.heapSize = templateNode->heapSize;
-    deriveNames(plan, *templateNode, node);
+    fillNamesFromTemplate(plan, *templateNode, node);
     return node;
 }
 
-void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
+void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
 {
     if (node.home.isEmpty() && node.roles.testFlag(Role::Analyzer))
-        node.home = commonAnalyzerHome(plan, node.ip);
+        node.home = commonAnalyzerFolder(plan, node.ip);
     for (QString NodePlan::*member : {&NodePlan::hostName, &NodePlan::managementHostName,
                                       &NodePlan::database, &NodePlan::home}) {
         if ((node.*member).isEmpty())
@@ -191,13 +194,14 @@ void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan
     }
     if (node.database.isEmpty() && !templateNode.database.isEmpty())
         node.database = firstUnusedName(incrementedName(templateNode.database, 1),
-                                        nodeValues(plan, &NodePlan::database));
+                                        memberValuesOfNodes(plan, &NodePlan::database));
     if (node.home.isEmpty())
         // Continue the numbering of the installation folders: /opt/das1 becomes /opt/das2.
         node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
-    // Host names are never simply incremented, because the result could name an unrelated host.
+    // Compute the values that are still empty from the node's ID and address. Do not increment the
+    // template node's host name, because the result could name an unrelated host.
     fillDerivedValues(plan, node);
 }
 

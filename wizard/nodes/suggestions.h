@@ -10,16 +10,16 @@
 
 namespace das {
 
-/// Returns `text` with its number increased by `steps`: "das1" becomes "das2", and
+/// Returns `text` with its number increased by `increment`: "das1" becomes "das2", and
 /// "das09.example.org" becomes "das10.example.org". Text without a number counts as number 1, so
 /// "das.example.org" becomes "das2.example.org".
-QString incrementedName(const QString &text, int steps);
-/// Returns the IPv4 address `steps` after `address`, skipping addresses that end in .0 or .255.
+QString incrementedName(const QString &text, int increment);
+/// Returns the IPv4 address `increment` after `address`, skipping addresses that end in .0 or .255.
 /// Text that is not an IPv4 address is passed to incrementedName().
-QString incrementedAddress(const QString &address, int steps);
-/// Returns `folder` with its trailing number increased by `steps`, as in /opt/das1. Returns
+QString incrementedAddress(const QString &address, int increment);
+/// Returns `folder` with its trailing number increased by `increment`, as in /opt/das1. Returns
 /// `folder` unchanged if it ends in a dotted version number or in no number.
-QString incrementedFolder(const QString &folder, int steps);
+QString incrementedFolder(const QString &folder, int increment);
 /// Returns `name`, incremented as often as needed to differ from all `usedNames`, ignoring case.
 QString firstUnusedName(const QString &name, const QStringList &usedNames);
 /// Returns `id`, incremented as often as needed to differ from all node IDs in the plan.
@@ -39,6 +39,6 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
 /// Fills in the empty host names, database name and installation folder of `node`, following the
 /// pattern of `templateNode`. An analyzer gets the folder that the other analyzers share. The ID,
 /// roles and address of `node` must already be set.
-void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node);
+void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node);
 
 } // namespace das

@@ -22,39 +22,41 @@ namespace das {
 
 namespace {
 
-const QString kLastFolderKey = u"folders/last"_s;
+const QString kLastFolderSettingsKey = u"folders/last"_s;
 
-QString folderSettingsKey(const QString &folderKey)
+QString folderSettingsKey(const QString &fileCategory)
 {
-    return u"folders/"_s + folderKey;
+    return u"folders/"_s + fileCategory;
 }
 
-/// Returns the folder in which a file dialog starts: the folder last used for `folderKey`, else the
-/// folder last used for any file, else the user's Downloads or home folder.
-QString initialFolderFor(const QString &folderKey)
+/// Returns the folder in which a file dialog starts: the folder last used for `fileCategory`, else
+/// the folder last used for any file, else the user's Downloads or home folder.
+QString initialFolderFor(const QString &fileCategory)
 {
     const QSettings settings;
-    for (const QString &key : {folderSettingsKey(folderKey), kLastFolderKey}) {
+    for (const QString &key : {folderSettingsKey(fileCategory), kLastFolderSettingsKey}) {
         const QString folder = settings.value(key).toString();
         if (!folder.isEmpty() && QDir(folder).exists())
             return folder;
     }
-    const QString downloads = QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
-    const bool isUsuallyDownloaded = folderKey == "packs"_L1 || folderKey == "jars"_L1;
-    return isUsuallyDownloaded && QDir(downloads).exists() ? downloads : QDir::homePath();
+    const QString downloadsFolder =
+        QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
+    const bool startsInDownloadsFolder = fileCategory == "packs"_L1 || fileCategory == "jars"_L1;
+    return startsInDownloadsFolder && QDir(downloadsFolder).exists() ? downloadsFolder
+                                                                     : QDir::homePath();
 }
 
-void showFileDialog(QFileDialog *dialog, const QString &folderKey,
+void showFileDialog(QFileDialog *dialog, const QString &fileCategory,
                     const Dialogs::PathCallback &callback)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setDirectory(initialFolderFor(folderKey));
-    QObject::connect(dialog, &QFileDialog::fileSelected, dialog,
-                     [folderKey, callback](const QString &path) {
-                         for (const QString &key : {folderSettingsKey(folderKey), kLastFolderKey})
-                             QSettings().setValue(key, QFileInfo(path).absolutePath());
-                         callback(path);
-                     });
+    dialog->setDirectory(initialFolderFor(fileCategory));
+    QObject::connect(
+        dialog, &QFileDialog::fileSelected, dialog, [fileCategory, callback](const QString &path) {
+            for (const QString &key : {folderSettingsKey(fileCategory), kLastFolderSettingsKey})
+                QSettings().setValue(key, QFileInfo(path).absolutePath());
+            callback(path);
+        });
     dialog->open();
 }
 
@@ -67,15 +69,16 @@ QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &
     return box;
 }
 
-void showQuestion(QMessageBox *box, const QString &yes, QMessageBox::ButtonRole yesRole,
-                  const QString &no, const std::function<void(bool)> &answer)
+void showQuestion(QMessageBox *box, const QString &acceptText, QMessageBox::ButtonRole acceptRole,
+                  const QString &rejectText, const std::function<void(bool)> &onAnswer)
 {
-    QPushButton *accept = box->addButton(yes, yesRole);
-    QPushButton *rejectButton = box->addButton(no, QMessageBox::RejectRole);
-    box->setDefaultButton(yesRole == QMessageBox::DestructiveRole ? rejectButton : accept);
+    QPushButton *acceptButton = box->addButton(acceptText, acceptRole);
+    QPushButton *rejectButton = box->addButton(rejectText, QMessageBox::RejectRole);
+    box->setDefaultButton(acceptRole == QMessageBox::DestructiveRole ? rejectButton : acceptButton);
     box->setEscapeButton(rejectButton);
-    QObject::connect(box, &QMessageBox::finished, box,
-                     [box, accept, answer] { answer(box->clickedButton() == accept); });
+    QObject::connect(box, &QMessageBox::finished, box, [box, acceptButton, onAnswer] {
+        onAnswer(box->clickedButton() == acceptButton);
+    });
     box->open();
 }
 
@@ -83,48 +86,48 @@ void showQuestion(QMessageBox *box, const QString &yes, QMessageBox::ButtonRole 
 
 Dialogs::Dialogs(QWidget *window) : m_window(window) {}
 
-void Dialogs::openFile(const QString &title, const QString &filter, const QString &folderKey,
+void Dialogs::openFile(const QString &title, const QString &filter, const QString &fileCategory,
                        const PathCallback &callback)
 {
     auto *dialog = new QFileDialog(m_window, title, {}, filter);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    showFileDialog(dialog, folderKey, callback);
+    showFileDialog(dialog, fileCategory, callback);
 }
 
-void Dialogs::saveFile(const QString &title, const QString &filter, const QString &folderKey,
+void Dialogs::saveFile(const QString &title, const QString &filter, const QString &fileCategory,
                        const QString &suggestedName, const PathCallback &callback)
 {
     auto *dialog = new QFileDialog(m_window, title, {}, filter);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(QFileInfo(suggestedName).suffix());
-    showFileDialog(dialog, folderKey, callback);
+    showFileDialog(dialog, fileCategory, callback);
     dialog->selectFile(suggestedName);
     // Select the base name so that typing replaces it. Qt's non-native dialog selects nothing.
     if (auto *fileNameEdit = dialog->findChild<QLineEdit *>(u"fileNameEdit"_s))
         fileNameEdit->setSelection(0, int(QFileInfo(suggestedName).completeBaseName().size()));
 }
 
-void Dialogs::chooseFolder(const QString &title, const QString &folderKey,
+void Dialogs::chooseFolder(const QString &title, const QString &fileCategory,
                            const PathCallback &callback)
 {
     auto *dialog = new QFileDialog(m_window, title);
     dialog->setFileMode(QFileDialog::Directory);
     dialog->setOption(QFileDialog::ShowDirsOnly);
-    showFileDialog(dialog, folderKey, callback);
+    showFileDialog(dialog, fileCategory, callback);
 }
 
 void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &callback)
 {
     QMessageBox *box =
         newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName));
-    QPushButton *save = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
+    QPushButton *saveButton = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
     QPushButton *discardButton =
         box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
     QPushButton *keepEditingButton = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
-    box->setDefaultButton(save);
+    box->setDefaultButton(saveButton);
     box->setEscapeButton(keepEditingButton);
-    connect(box, &QMessageBox::finished, box, [box, save, discardButton, callback] {
-        if (box->clickedButton() == save)
+    connect(box, &QMessageBox::finished, box, [box, saveButton, discardButton, callback] {
+        if (box->clickedButton() == saveButton)
             callback(SaveAnswer::Save);
         else if (box->clickedButton() == discardButton)
             callback(SaveAnswer::CloseWithoutSaving);

@@ -28,13 +28,13 @@ public:
 
     explicit Dialogs(QWidget *window);
 
-    /// Asks the user to choose an existing file. `folderKey` names the kind of file ("plans",
+    /// Asks the user to choose an existing file. `fileCategory` names the kind of file ("plans",
     /// "packs" or "jars"); the dialog starts in the folder that was last used for that kind.
-    virtual void openFile(const QString &title, const QString &filter, const QString &folderKey,
+    virtual void openFile(const QString &title, const QString &filter, const QString &fileCategory,
                           const PathCallback &callback);
-    virtual void saveFile(const QString &title, const QString &filter, const QString &folderKey,
+    virtual void saveFile(const QString &title, const QString &filter, const QString &fileCategory,
                           const QString &suggestedName, const PathCallback &callback);
-    virtual void chooseFolder(const QString &title, const QString &folderKey,
+    virtual void chooseFolder(const QString &title, const QString &fileCategory,
                               const PathCallback &callback);
     /// Asks whether to save the unsaved changes of the plan `planName` before closing it.
     virtual void askToSave(const QString &planName,

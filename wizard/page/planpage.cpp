@@ -20,7 +20,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kTitleScale = 1.5;
+constexpr qreal kTitleFontScale = 1.5;
 
 } // namespace
 
@@ -29,11 +29,12 @@ PlanPage::PlanPage(PlanSession &session, const QString &stepId, const QString &s
 {
 }
 
-PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList keyPrefixes)
+PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
+                   QStringList settingPathPrefixes)
     : m_session(session),
       m_heading(std::move(heading)),
       m_subtitle(std::move(subtitle)),
-      m_keyPrefixes(std::move(keyPrefixes))
+      m_settingPathPrefixes(std::move(settingPathPrefixes))
 {
     // Labels would otherwise inherit QWizard's Base background and use the Text colour instead of
     // WindowText.
@@ -51,15 +52,16 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle, QStr
 
 QList<Issue> PlanPage::pageIssues() const
 {
-    return m_session.issuesUnder(m_keyPrefixes);
+    return m_session.issuesUnder(m_settingPathPrefixes);
 }
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
-    QList<Issue> missing = m_session.missingValueIssues();
-    missing.removeIf(
-        [this](const Issue &issue) { return !matchesAnyKeyPrefix(issue.where, m_keyPrefixes); });
-    return missing;
+    QList<Issue> issues = m_session.missingValueIssues();
+    issues.removeIf([this](const Issue &issue) {
+        return !matchesAnyKeyPrefix(issue.where, m_settingPathPrefixes);
+    });
+    return issues;
 }
 
 bool PlanPage::isComplete() const
@@ -81,15 +83,16 @@ bool PlanPage::focusField(const QString &planKey)
 
 void PlanPage::focusInitialField()
 {
-    const QList<Issue> missing = missingValueIssues();
-    if (!missing.isEmpty() && focusField(missing.first().where))
+    const QList<Issue> issues = missingValueIssues();
+    if (!issues.isEmpty() && focusField(issues.first().where))
         return;
-    const QList<QWidget *> candidates = tabStops();
-    const auto firstStop = std::ranges::find_if(candidates, [](const QWidget *widget) {
-        return widget->isVisible() && widget->isEnabled() && widget->focusProxy() == nullptr;
-    });
-    if (firstStop != candidates.end())
-        (*firstStop)->setFocus(Qt::OtherFocusReason);
+    const QList<QWidget *> tabOrderWidgets = tabStops();
+    const auto firstFocusableWidget =
+        std::ranges::find_if(tabOrderWidgets, [](const QWidget *widget) {
+            return widget->isVisible() && widget->isEnabled() && widget->focusProxy() == nullptr;
+        });
+    if (firstFocusableWidget != tabOrderWidgets.end())
+        (*firstFocusableWidget)->setFocus(Qt::OtherFocusReason);
 }
 
 QList<QWidget *> PlanPage::tabStops() const
@@ -127,7 +130,7 @@ void PlanPage::focusConnectionTest()
 Form *PlanPage::addForm(QVBoxLayout *layout)
 {
     m_form = new Form(m_session);
-    (layout == nullptr ? m_body : layout)->addWidget(m_form, 1);
+    (layout == nullptr ? m_bodyLayout : layout)->addWidget(m_form, 1);
     return m_form;
 }
 
@@ -136,7 +139,7 @@ ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelSetup &setup)
     m_connectionPanel = new ConnectionPanel(m_session, setup);
     connect(m_connectionPanel, &ConnectionPanel::passwordRequired, this, &PlanPage::focusField);
     if (m_form == nullptr) {
-        m_body->addWidget(m_connectionPanel);
+        m_bodyLayout->addWidget(m_connectionPanel);
     } else {
         m_form->addGap();
         m_connectionPanel->addTo(*m_form);
@@ -144,13 +147,14 @@ ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelSetup &setup)
     return m_connectionPanel;
 }
 
-IssueStrip *PlanPage::newIssueStrip(const QStringList &keyPrefixes, const QString &objectName)
+IssueStrip *PlanPage::newIssueStrip(const QStringList &settingPathPrefixes,
+                                    const QString &objectName)
 {
-    auto *strip = new IssueStrip(m_session, keyPrefixes, this);
-    strip->setObjectName(objectName);
-    connect(strip, &IssueStrip::activated, this, &PlanPage::focusField);
-    connect(strip, &IssueStrip::fixed, this, &PlanPage::focusField);
-    return strip;
+    auto *issueStrip = new IssueStrip(m_session, settingPathPrefixes, this);
+    issueStrip->setObjectName(objectName);
+    connect(issueStrip, &IssueStrip::activated, this, &PlanPage::focusField);
+    connect(issueStrip, &IssueStrip::fixApplied, this, &PlanPage::focusField);
+    return issueStrip;
 }
 
 void PlanPage::changeEvent(QEvent *event)
@@ -165,15 +169,15 @@ void PlanPage::buildHeader()
     auto *page = new QVBoxLayout(this);
     auto *header = new WrappingRow(1);
     m_headerTextLayout = new QVBoxLayout;
-    m_titleLabel = newHeading(m_heading, kTitleScale);
+    m_titleLabel = newHeading(m_heading, kTitleFontScale);
     m_headerTextLayout->addWidget(m_titleLabel);
     m_headerTextLayout->addWidget(new SecondaryLabel(m_subtitle));
     header->addLayout(m_headerTextLayout, 1);
-    m_headerButtons = new QHBoxLayout;
-    header->addLayout(m_headerButtons);
+    m_headerButtonLayout = new QHBoxLayout;
+    header->addLayout(m_headerButtonLayout);
     page->addLayout(header);
     auto *body = new PageBody;
-    m_body = body->contentLayout();
+    m_bodyLayout = body->contentLayout();
     page->addWidget(body, 1);
 }
 
@@ -183,9 +187,9 @@ void PlanPage::updateMetrics()
     layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.25), grid.lines(1.5), grid.lines(1));
     layout()->setSpacing(grid.lines(1));
     m_headerTextLayout->setSpacing(grid.lines(1.0 / 6));
-    m_headerButtons->setSpacing(grid.lines(1.0 / 2));
-    m_body->setSpacing(grid.lines(1.0 / 2));
-    m_titleLabel->setFont(scaledFont(font(), kTitleScale, QFont::DemiBold));
+    m_headerButtonLayout->setSpacing(grid.lines(1.0 / 2));
+    m_bodyLayout->setSpacing(grid.lines(1.0 / 2));
+    m_titleLabel->setFont(scaledFont(font(), kTitleFontScale, QFont::DemiBold));
 }
 
 } // namespace das

@@ -60,12 +60,13 @@ public:
     /// Creates the page for a step that is registered in steps/stepnames.cpp. `subtitle` is one
     /// line that explains the purpose of the page.
     PlanPage(PlanSession &session, const QString &stepId, const QString &subtitle);
-    /// Creates a page for the plan settings whose paths start with one of `keyPrefixes`, such as
-    /// "spark". The page also shows the validation issues of these settings.
-    PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList keyPrefixes);
+    /// Creates a page for the plan settings whose paths start with one of `settingPathPrefixes`,
+    /// such as "spark". The page also shows the validation issues of these settings.
+    PlanPage(PlanSession &session, QString heading, QString subtitle,
+             QStringList settingPathPrefixes);
 
     const QString &heading() const { return m_heading; }
-    const QStringList &keyPrefixes() const { return m_keyPrefixes; }
+    const QStringList &settingPathPrefixes() const { return m_settingPathPrefixes; }
     /// Returns the validation issues of the settings on this page, errors first.
     QList<Issue> pageIssues() const;
     /// Returns the issues of this page's required fields that the user has not filled in yet.
@@ -78,10 +79,11 @@ public:
     bool isComplete() const final;
     /// Loads the plan into the widgets and marks the page as visited.
     void initializePage() final;
-    /// Does nothing, so that the user's input is kept when the user goes back.
+    /// Overrides QWizardPage to do nothing, so that the Back button does not reset the fields.
     void cleanupPage() final {}
 
-    /// Returns the summary that the step list shows for this page, not counting issues.
+    /// Returns this page's summary for the side panel's list of steps, such as "2 Spark masters".
+    /// The summary does not include the page's validation issues.
     virtual StepStatus status() const = 0;
     /// Returns why the user cannot continue although the page has no validation errors, such as
     /// "Choose a supported pack". Returns an empty string if nothing else blocks the user.
@@ -126,9 +128,10 @@ signals:
     /// Asks the wizard to open the plan file at `path`. If `path` is empty, the user chooses a
     /// file.
     void openPlanRequested(const QString &path);
-    /// Asks the wizard to replace the current plan with the unsaved `plan`. `onStarted` is called
-    /// after the replacement; it is not called if the user decides to keep the current plan.
-    void newPlanRequested(const das::ClusterPlan &plan, const std::function<void()> &onStarted);
+    /// Asks the wizard to replace the current plan with the unsaved `plan`. `onPlanReplaced` is
+    /// called after the replacement; it is not called if the user decides to keep the current plan.
+    void newPlanRequested(const das::ClusterPlan &plan,
+                          const std::function<void()> &onPlanReplaced);
 
 protected:
     PlanSession &session() const { return m_session; }
@@ -138,18 +141,18 @@ protected:
     virtual void load(const ClusterPlan &plan) = 0;
 
     /// Returns the layout for the page's content, below the title and subtitle.
-    QVBoxLayout *body() const { return m_body; }
+    QVBoxLayout *body() const { return m_bodyLayout; }
     /// Returns the layout beside the title, for buttons that apply to the whole page.
-    QHBoxLayout *headerButtons() const { return m_headerButtons; }
+    QHBoxLayout *headerButtons() const { return m_headerButtonLayout; }
     /// Adds a form that fills the remaining space of `layout`, or of body() if `layout` is nullptr.
     /// The default focusField() searches this form.
     Form *addForm(QVBoxLayout *layout = nullptr);
     /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
     ConnectionPanel *addConnectionPanel(const ConnectionPanelSetup &setup);
-    /// Creates a list of the validation issues whose setting paths start with one of `keyPrefixes`,
-    /// such as "nodes". Activating an issue calls focusField(). The caller adds the list to a
-    /// layout, usually below a table.
-    IssueStrip *newIssueStrip(const QStringList &keyPrefixes, const QString &objectName);
+    /// Creates a list of the validation issues whose setting paths start with one of
+    /// `settingPathPrefixes`, such as "nodes". Activating an issue calls focusField(). The caller
+    /// adds the list to a layout, usually below a table.
+    IssueStrip *newIssueStrip(const QStringList &settingPathPrefixes, const QString &objectName);
 
     void changeEvent(QEvent *event) override;
 
@@ -160,12 +163,12 @@ private:
     PlanSession &m_session;
     QString m_heading;
     QString m_subtitle;
-    QStringList m_keyPrefixes;
+    QStringList m_settingPathPrefixes;
     Dialogs *m_dialogs = nullptr;
     QWidget *m_titleLabel = nullptr;
-    QHBoxLayout *m_headerButtons = nullptr;
+    QHBoxLayout *m_headerButtonLayout = nullptr;
     QVBoxLayout *m_headerTextLayout = nullptr;
-    QVBoxLayout *m_body = nullptr;
+    QVBoxLayout *m_bodyLayout = nullptr;
     Form *m_form = nullptr;
     ConnectionPanel *m_connectionPanel = nullptr;
 };

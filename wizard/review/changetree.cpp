@@ -83,7 +83,7 @@ public:
         painter->save();
         const Grid grid(item.font);
         const QColor strong = item.palette.color(QPalette::Active, QPalette::Text);
-        const QColor pale = secondaryText(item.palette, QPalette::Base);
+        const QColor pale = secondaryTextColour(item.palette, QPalette::Base);
         const QFont small = scaledFont(item.font, 0.9);
         QRect line = item.rect.adjusted(grid.lines(1.0 / 6), 0, -grid.lines(1.0 / 3), 0);
         if (isChange(index)) {
@@ -126,7 +126,7 @@ ChangeTree::ChangeTree(ChangeTreeModel &changes) : m_changes(changes)
     setIndentation(Grid(this).lines(4.0 / 5));
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    followItemViewPalette(*this);
+    keepItemViewPaletteApplied(*this);
 }
 
 void ChangeTree::search(const QString &text)

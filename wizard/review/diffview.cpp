@@ -163,7 +163,8 @@ void DiffView::markLines()
         if (row.kind == RowKind::Heading) {
             markRows(i, i, palette().color(QPalette::AlternateBase));
             mark(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
-            m_selections.last().format.setForeground(secondaryText(palette(), QPalette::Base));
+            m_selections.last().format.setForeground(
+                secondaryTextColour(palette(), QPalette::Base));
         }
         if (!isChange(row.kind)) {
             ++i;
@@ -270,7 +271,7 @@ void DiffView::paintGutter(const QRect &dirty) const
         place =
             QRectF(place.left(), place.bottom(), place.width(), blockBoundingRect(block).height());
     }
-    painter.setPen(hairline(palette(), QPalette::Base));
+    painter.setPen(hairlineColour(palette(), QPalette::Base));
     const int edge = kBarWidth + 2 * numberWidth();
     painter.drawLine(edge, dirty.top(), edge, dirty.bottom());
 }
@@ -290,7 +291,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
                          palette().color(QPalette::Highlight));
     const int width = numberWidth();
     QRect cell(kBarWidth, row.top(), width - Grid(this).chars(0.8), fontMetrics().height());
-    painter.setPen(secondaryText(palette(), QPalette::Base));
+    painter.setPen(secondaryTextColour(palette(), QPalette::Base));
     if (line.before > 0)
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.before));
     cell.translate(width, 0);
@@ -298,7 +299,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.after));
     if (!isChange(line.kind))
         return;
-    painter.setPen(isAdded ? passedColour(palette()) : severityColour(Severity::Error, palette()));
+    painter.setPen(isAdded ? successColour(palette()) : severityColour(Severity::Error, palette()));
     const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).chars(2), cell.height());
     painter.drawText(sign, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
 }

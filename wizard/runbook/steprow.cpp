@@ -82,7 +82,7 @@ void StepRow::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     if (isOpen())
         painter.fillRect(m_head->geometry().adjusted(1, 0, -1, 0), selectionTint(palette()));
-    painter.setPen(hairline(palette()));
+    painter.setPen(hairlineColour(palette()));
     if (y() > 0)
         painter.drawLine(0, 0, width(), 0);
 }

@@ -121,7 +121,7 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
         std::ranges::any_of(m_issues, [](const Issue &issue) { return bool(issue.fix.apply); }));
     m_fix->setSizePolicy(policy);
     m_list->setRows(rows);
-    m_list->selectFirst();
+    m_list->selectFirstIssue();
     showFix();
     m_list->setVisible(!rows.isEmpty());
     QList<HomeSetting> left;
@@ -139,7 +139,7 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
 void ImportIssues::showFix()
 {
     const Fix fix = m_issues.value(m_list->currentIndex().row()).fix;
-    setFixLabel(*m_fix, fix.label);
+    setFixButtonText(*m_fix, fix.label);
     m_fix->setVisible(bool(fix.apply));
 }
 

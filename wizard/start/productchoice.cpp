@@ -65,7 +65,7 @@ protected:
             option->text.prepend(u"   "_s);
         else
             option->palette.setColor(QPalette::Disabled, QPalette::Text,
-                                     secondaryText(option->palette, QPalette::Base));
+                                     secondaryTextColour(option->palette, QPalette::Base));
     }
 };
 

@@ -181,7 +181,7 @@ void VerifyPage::addTable()
     body()->addWidget(m_table, 1);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &VerifyPage::refreshLogChoice);
-    connect(m_table, &PlanTable::chooseRequested, this, [this] {
+    connect(m_table, &PlanTable::spaceKeyPressed, this, [this] {
         m_table->selectRow(m_table->currentIndex().row());
         chooseLog();
     });

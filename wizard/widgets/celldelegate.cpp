@@ -22,7 +22,7 @@ QWidget *CellDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
         QWidget *editor = QStyledItemDelegate::createEditor(parent, option, index);
         editor->setAccessibleName(columnTitle);
         if (auto *edit = qobject_cast<QLineEdit *>(editor);
-            edit != nullptr && index.data(SecretRole).toBool())
+            edit != nullptr && index.data(IsPasswordRole).toBool())
             edit->setEchoMode(QLineEdit::Password);
         return editor;
     }
@@ -31,10 +31,11 @@ QWidget *CellDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
     comboBox->setAccessibleName(columnTitle);
     comboBox->addItems(choices);
     comboBox->setCurrentText(index.data().toString());
-    auto *self = const_cast<CellDelegate *>(this); // Emitting signals requires a non-const object.
-    connect(comboBox, &QComboBox::activated, self, [self, comboBox] {
-        emit self->commitData(comboBox);
-        emit self->closeEditor(comboBox);
+    auto *mutableThis =
+        const_cast<CellDelegate *>(this); // Emitting signals requires a non-const object.
+    connect(comboBox, &QComboBox::activated, mutableThis, [mutableThis, comboBox] {
+        emit mutableThis->commitData(comboBox);
+        emit mutableThis->closeEditor(comboBox);
     });
     QTimer::singleShot(0, comboBox, &QComboBox::showPopup);
     return comboBox;

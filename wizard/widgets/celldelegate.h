@@ -15,7 +15,7 @@ class CellDelegate : public QStyledItemDelegate {
 public:
     enum Role : int {
         ChoicesRole = Qt::UserRole + 1, ///< A QStringList of choices. If empty, edit as text.
-        SecretRole,                     ///< A bool. If true, the editor hides the typed text.
+        IsPasswordRole,                 ///< A bool. If true, the editor hides the typed text.
     };
 
     using QStyledItemDelegate::QStyledItemDelegate;

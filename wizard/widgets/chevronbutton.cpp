@@ -54,9 +54,9 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), radius, radius);
     }
     const int gap = grid.lines(1.0 / 3);
-    const int availableWidth = width() - 3 * gap - kChevronSize;
+    const int availableTextWidth = width() - 3 * gap - kChevronSize;
     const QFontMetrics metrics(font());
-    const QString elidedText = metrics.elidedText(text(), Qt::ElideMiddle, availableWidth);
+    const QString elidedText = metrics.elidedText(text(), Qt::ElideMiddle, availableTextWidth);
     const QRect textRect(gap, 0, metrics.horizontalAdvance(elidedText), height());
     const QRect chevronRect(textRect.right() + 1 + gap, (height() - kChevronSize) / 2, kChevronSize,
                             kChevronSize);

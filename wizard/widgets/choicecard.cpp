@@ -16,12 +16,12 @@ namespace das {
 ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
                        QWidget *picture, QWidget *parent)
     : Panel(parent, Surface::Choice),
-      m_button(new QRadioButton(title))
+      m_radioButton(new QRadioButton(title))
 {
     const Grid grid(this);
-    m_button->setObjectName(objectName);
-    m_button->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-    m_button->setAccessibleDescription(explanation);
+    m_radioButton->setObjectName(objectName);
+    m_radioButton->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
+    m_radioButton->setAccessibleDescription(explanation);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1); // Leave room for the border.
     layout->setSpacing(grid.lines(1.0 / 3));
@@ -29,17 +29,17 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
         layout->addWidget(picture);
         layout->addSpacing(grid.lines(3.0 / 5));
     }
-    layout->addWidget(m_button);
+    layout->addWidget(m_radioButton);
     auto *explanationLabel = new SecondaryLabel(explanation);
     const QStyle *widgetStyle = style();
-    const int indent = widgetStyle->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
-                       widgetStyle->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
-    explanationLabel->setContentsMargins(directionalMargins(indent, 0, 0, 0));
+    const int explanationIndent = widgetStyle->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
+                                  widgetStyle->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
+    explanationLabel->setContentsMargins(directionalMargins(explanationIndent, 0, 0, 0));
     explanationLabel->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     layout->addWidget(explanationLabel);
     layout->addStretch();
-    connect(m_button, &QRadioButton::clicked, this, &ChoiceCard::chosen);
-    connect(m_button, &QRadioButton::toggled, this, [this](bool on) { setHighlighted(on); });
+    connect(m_radioButton, &QRadioButton::clicked, this, &ChoiceCard::chosen);
+    connect(m_radioButton, &QRadioButton::toggled, this, [this](bool on) { setHighlighted(on); });
 }
 
 QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
@@ -55,12 +55,12 @@ QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
 
 bool ChoiceCard::isChosen() const
 {
-    return m_button->isChecked();
+    return m_radioButton->isChecked();
 }
 
 void ChoiceCard::setChosen(bool on)
 {
-    m_button->setChecked(on);
+    m_radioButton->setChecked(on);
 }
 
 void ChoiceCard::mousePressEvent(QMouseEvent *event)
@@ -69,8 +69,8 @@ void ChoiceCard::mousePressEvent(QMouseEvent *event)
         Panel::mousePressEvent(event);
         return;
     }
-    m_button->setFocus(Qt::MouseFocusReason);
-    m_button->click();
+    m_radioButton->setFocus(Qt::MouseFocusReason);
+    m_radioButton->click();
 }
 
 } // namespace das

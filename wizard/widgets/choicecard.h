@@ -21,7 +21,7 @@ public:
 
     bool isChosen() const;
     void setChosen(bool on);
-    QRadioButton *button() const { return m_button; }
+    QRadioButton *button() const { return m_radioButton; }
 
 signals:
     /// Emitted when the user clicks the card, but not when setChosen() is called.
@@ -31,7 +31,7 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
 
 private:
-    QRadioButton *m_button;
+    QRadioButton *m_radioButton;
 };
 
 } // namespace das

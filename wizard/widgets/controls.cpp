@@ -22,18 +22,18 @@ public:
     explicit ItemViewPaletteUpdater(QAbstractItemView &view) : QObject(&view), m_view(view)
     {
         view.installEventFilter(this);
-        apply();
+        applyPalette();
     }
 
     bool eventFilter(QObject * /*watched*/, QEvent *event) override
     {
         if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange)
-            apply();
+            applyPalette();
         return false;
     }
 
 private:
-    void apply()
+    void applyPalette()
     {
         const QPalette desiredPalette = itemViewPalette(QApplication::palette());
         for (const QPalette::ColorRole role : {QPalette::Highlight, QPalette::Base}) {
@@ -49,7 +49,7 @@ class Separator : public QWidget {
 protected:
     void paintEvent(QPaintEvent * /*event*/) override
     {
-        QPainter(this).fillRect(width() / 2, 0, 1, height(), hairline(palette()));
+        QPainter(this).fillRect(width() / 2, 0, 1, height(), hairlineColour(palette()));
     }
 };
 
@@ -65,10 +65,10 @@ QPushButton *newButton(const QString &text, const QString &objectName, const QSt
     return button;
 }
 
-void setFixLabel(QAbstractButton &button, const QString &label)
+void setFixButtonText(QAbstractButton &button, const QString &label)
 {
-    static const QRegularExpression jarPath(uR"(/.*?([^/]+\.jar))"_s);
-    button.setText(QString(label).replace(jarPath, u"\\1"_s));
+    static const QRegularExpression jarPathPattern(uR"(/.*?([^/]+\.jar))"_s);
+    button.setText(QString(label).replace(jarPathPattern, u"\\1"_s));
     button.setToolTip(button.text() == label ? QString() : label);
 }
 
@@ -85,21 +85,21 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
 }
 
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
-                   const QStringList &tabs)
+                   const QStringList &tabTitles)
 {
-    auto *bar = new QTabBar;
-    bar->setObjectName(objectName);
-    bar->setAccessibleName(accessibleName);
-    bar->setDocumentMode(true);
-    bar->setDrawBase(false);
-    bar->setExpanding(false);
-    for (const QString &tab : tabs)
-        bar->addTab(tab);
-    // If the tabs are known in advance, never shrink the tab bar. In a narrow window, the widgets
-    // beside it shrink instead.
-    if (!tabs.isEmpty())
-        bar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
-    return bar;
+    auto *tabBar = new QTabBar;
+    tabBar->setObjectName(objectName);
+    tabBar->setAccessibleName(accessibleName);
+    tabBar->setDocumentMode(true);
+    tabBar->setDrawBase(false);
+    tabBar->setExpanding(false);
+    for (const QString &tab : tabTitles)
+        tabBar->addTab(tab);
+    // Keep all tab titles readable: in a narrow window, the widgets beside the tab bar shrink
+    // instead. This does not apply to a tab bar that is created empty and filled later.
+    if (!tabTitles.isEmpty())
+        tabBar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+    return tabBar;
 }
 
 QWidget *newSeparator()
@@ -126,14 +126,15 @@ void makeScrollAreaFrameless(QScrollArea &area)
     area.viewport()->setAutoFillBackground(false); // Let the page's background show through.
 }
 
-void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, const QColor &fill,
-               bool isHighlighted)
+void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,
+               const QColor &fillColour, bool isHighlighted)
 {
     const QColor accent = widget.palette().color(QPalette::Active, QPalette::Highlight);
-    const QPen borderPen = isHighlighted ? QPen(accent, 2) : QPen(hairline(widget.palette()), 1);
+    const QPen borderPen =
+        isHighlighted ? QPen(accent, 2) : QPen(hairlineColour(widget.palette()), 1);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(borderPen);
-    painter.setBrush(fill);
+    painter.setBrush(fillColour);
     const qreal radius = Grid(&widget).lines(1.0 / 5);
     const qreal inset = borderPen.widthF() / 2;
     painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
@@ -141,25 +142,25 @@ void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, cons
 
 QList<QWidget *> tabStopsIn(const QWidget &container)
 {
-    QList<QWidget *> stops;
+    QList<QWidget *> tabStops;
     for (QWidget *widget = container.nextInFocusChain(); widget != &container;
          widget = widget->nextInFocusChain()) {
         if ((widget->focusPolicy() & Qt::TabFocus) == Qt::TabFocus &&
             container.isAncestorOf(widget))
-            stops.append(widget);
+            tabStops.append(widget);
     }
-    return stops;
+    return tabStops;
 }
 
-void followItemViewPalette(QAbstractItemView &view)
+void keepItemViewPaletteApplied(QAbstractItemView &view)
 {
     new ItemViewPaletteUpdater(view);
 }
 
 QString withoutMnemonic(QString text)
 {
-    static const QRegularExpression appendedMnemonic(u"\\(&.\\)"_s);
-    return text.remove(appendedMnemonic).remove(u'&');
+    static const QRegularExpression appendedMnemonicPattern(u"\\(&.\\)"_s);
+    return text.remove(appendedMnemonicPattern).remove(u'&');
 }
 
 } // namespace das

@@ -27,14 +27,14 @@ QPushButton *newButton(const QString &text, const QString &objectName,
 
 /// Sets the text of a button that applies an issue's fix. Paths of jar files are shortened to the
 /// file name so that the button stays narrow; the tool tip then shows the full label.
-void setFixLabel(QAbstractButton &button, const QString &label);
+void setFixButtonText(QAbstractButton &button, const QString &label);
 
 /// Creates a flat icon button that uses `text` as its tool tip and accessible name.
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);
 
 /// Creates a tab bar without pages, for switching the content of the view below it.
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
-                   const QStringList &tabs);
+                   const QStringList &tabTitles);
 
 /// Creates a one-pixel vertical line that separates groups of tool buttons.
 QWidget *newSeparator();
@@ -58,15 +58,16 @@ void makeScrollAreaFrameless(QScrollArea &area);
 
 /// Paints a rounded card in `rect`, using the palette of `widget`. The border is a hairline, or two
 /// pixels wide in the accent colour if `isHighlighted` is true.
-void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, const QColor &fill,
-               bool isHighlighted = false);
+void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,
+               const QColor &fillColour, bool isHighlighted = false);
 
 /// Returns the descendants of `container` that accept Tab focus, in tab order. Hidden and disabled
 /// widgets are included.
 QList<QWidget *> tabStopsIn(const QWidget &container);
 
-/// Applies itemViewPalette() to `view` now and whenever the application's palette changes.
-void followItemViewPalette(QAbstractItemView &view);
+/// Gives the selected items of `view` a pale background (see itemViewPalette()), and reapplies that
+/// palette whenever the application's palette changes.
+void keepItemViewPaletteApplied(QAbstractItemView &view);
 
 /// Returns `text` without its mnemonic: "&Save" becomes "Save". Also removes an appended mnemonic
 /// such as "(&S)", which Chinese and Japanese translations use.

@@ -26,7 +26,7 @@ void ElidedLabel::setText(const QString &text, const QString &toolTip)
     m_text = text;
     m_toolTip = toolTip;
     setAccessibleName(text);
-    applyToolTip();
+    updateToolTip();
     updateGeometry();
     update();
 }
@@ -47,7 +47,7 @@ void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
     painter.setPen(m_textColour == TextColour::Secondary
-                       ? secondaryText(palette(), QPalette::Base)
+                       ? secondaryTextColour(palette(), QPalette::Base)
                        : palette().color(QPalette::Active, QPalette::WindowText));
     const int height = lineHeight();
     int top = 0;
@@ -62,7 +62,7 @@ void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
 void ElidedLabel::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    applyToolTip();
+    updateToolTip();
 }
 
 /// Returns the line height in pixels. It depends on the text, because characters of other scripts
@@ -91,7 +91,7 @@ QStringList ElidedLabel::visibleLines() const
     return lines;
 }
 
-void ElidedLabel::applyToolTip()
+void ElidedLabel::updateToolTip()
 {
     if (!m_toolTip.isEmpty()) {
         setToolTip(m_toolTip);

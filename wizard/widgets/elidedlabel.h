@@ -29,7 +29,7 @@ protected:
 private:
     int lineHeight() const;
     QStringList visibleLines() const;
-    void applyToolTip();
+    void updateToolTip();
 
     QString m_text;
     QString m_toolTip;

@@ -16,7 +16,7 @@ constexpr int kIconSize = 32;
 EmptyState::EmptyState(const QString &iconName, const QString &headline, const QString &description,
                        QWidget *viewport)
     : QWidget(viewport),
-      m_buttons(newLayout<QHBoxLayout>())
+      m_buttonLayout(newLayout<QHBoxLayout>())
 {
     const Grid grid(this);
     auto *layout = new QVBoxLayout(this);
@@ -32,7 +32,7 @@ EmptyState::EmptyState(const QString &iconName, const QString &headline, const Q
     layout->addWidget(text);
     auto *row = new QHBoxLayout;
     row->addStretch();
-    row->addLayout(m_buttons);
+    row->addLayout(m_buttonLayout);
     row->addStretch();
     layout->addSpacing(grid.lines(1.0 / 3));
     layout->addLayout(row);

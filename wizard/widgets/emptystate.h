@@ -16,13 +16,13 @@ public:
                QWidget *viewport);
 
     /// Returns the centred layout to which the caller adds buttons.
-    QHBoxLayout *buttons() const { return m_buttons; }
+    QHBoxLayout *buttons() const { return m_buttonLayout; }
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QHBoxLayout *m_buttons;
+    QHBoxLayout *m_buttonLayout;
 };
 
 } // namespace das

@@ -49,7 +49,7 @@ void setHelp(QWidget &field, const QString &text)
     field.setToolTip(wrappedForToolTip(text));
 }
 
-QVariant headerHelp(const QString &text, int role)
+QVariant columnHelpHeaderData(const QString &text, int role)
 {
     switch (role) {
     case Qt::ToolTipRole:
@@ -68,14 +68,16 @@ QList<FieldHelp> collectFieldHelp(const QList<QWidget *> &fields)
     for (const QWidget *field : fields) {
         if (!field->isVisible())
             continue;
-        QList<FieldHelp> entries;
+        QList<FieldHelp> fieldHelpEntries;
         if (!field->whatsThis().isEmpty()) {
-            auto *accessible = QAccessible::queryAccessibleInterface(const_cast<QWidget *>(field));
-            entries.append({accessible->text(QAccessible::Name), field->whatsThis()});
+            auto *accessibleInterface =
+                QAccessible::queryAccessibleInterface(const_cast<QWidget *>(field));
+            fieldHelpEntries.append(
+                {accessibleInterface->text(QAccessible::Name), field->whatsThis()});
         }
         if (const auto *table = qobject_cast<const QTableView *>(field))
-            appendColumnHelp(entries, *table);
-        help = field->hasFocus() ? entries + help : help + entries;
+            appendColumnHelp(fieldHelpEntries, *table);
+        help = field->hasFocus() ? fieldHelpEntries + help : help + fieldHelpEntries;
     }
     return help;
 }

@@ -21,9 +21,9 @@ struct FieldHelp {
 /// it is written, and what fails if it is wrong.
 void setHelp(QWidget &field, const QString &text);
 
-/// Returns the headerData() value that presents `text` as the help of a table column. Returns an
-/// invalid QVariant if `role` is not a tool tip, What's This or accessible description role.
-QVariant headerHelp(const QString &text, int role);
+/// Helps a table model's headerData() to provide the column help `text`. Returns the text for the
+/// tool tip, What's This and accessible description roles, and an invalid QVariant otherwise.
+QVariant columnHelpHeaderData(const QString &text, int role);
 
 /// Returns the help of all visible `fields`, including the columns of tables. The help of the
 /// focused field comes first.

@@ -48,7 +48,7 @@ void FieldIssue::show(const Issue &issue)
     m_text->setText(withAdvice(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);
     m_whyButton->setRule(issue.id);
-    setFixLabel(*m_fixButton, issue.fix.label);
+    setFixButtonText(*m_fixButton, issue.fix.label);
     m_fixButton->setVisible(issue.fix.apply != nullptr);
     setVisible(true);
     if (isNew)

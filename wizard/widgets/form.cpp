@@ -30,9 +30,9 @@ Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_sessi
     content->setMaximumWidth(Grid(this).lines(kMaxFormWidthLines));
     setWidget(content);
     content->setAutoFillBackground(false);
-    m_issueTimer.setSingleShot(true);
-    m_issueTimer.setInterval(300ms);
-    connect(&m_issueTimer, &QTimer::timeout, this, &Form::showIssues);
+    m_issueDelayTimer.setSingleShot(true);
+    m_issueDelayTimer.setInterval(300ms);
+    connect(&m_issueDelayTimer, &QTimer::timeout, this, &Form::showIssues);
     connect(&session, &PlanSession::planChanged, this, &Form::scheduleIssueUpdate);
 }
 
@@ -112,11 +112,11 @@ bool Form::focusField(const QString &planKey)
 
 QString Form::toPlanKey(const QString &fieldKey) const
 {
-    const QString wildcardPrefix = connectionKey({});
-    return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardPrefix)
+    const QString wildcardConnectionPrefix = connectionKey({});
+    return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardConnectionPrefix)
                ? fieldKey
                : u"connections/%1/"_s.arg(m_connectionName) +
-                     fieldKey.sliced(wildcardPrefix.size());
+                     fieldKey.sliced(wildcardConnectionPrefix.size());
 }
 
 QString Form::toFieldKey(const QString &planKey) const
@@ -155,7 +155,7 @@ void Form::scheduleIssueUpdate()
         return;
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), true);
-    m_issueTimer.start();
+    m_issueDelayTimer.start();
 }
 
 QList<Issue> Form::issues() const
@@ -170,7 +170,7 @@ QList<Issue> Form::issues() const
 
 void Form::showIssues()
 {
-    m_issueTimer.stop();
+    m_issueDelayTimer.stop();
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), false);
 }

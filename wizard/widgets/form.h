@@ -41,9 +41,9 @@ public:
     /// Focuses the visible field for the plan setting `planKey`, such as "cluster/domain". If there
     /// is none, tries the parent paths, such as "cluster". Returns false if no field is found.
     bool focusField(const QString &planKey);
-    /// Selects the database connection that the form edits: `name` replaces the "*" in field keys
-    /// such as "connections/*/host". The plan must contain that connection. The default is the
-    /// first one.
+    /// Selects the database connection that the form edits, by default the plan's first one. With
+    /// the name "server2", the field for "connections/*/host" edits "connections/server2/host".
+    /// The plan must contain the connection.
     void setConnection(const QString &name) { m_connectionName = name; }
     /// Replaces the wildcard in `fieldKey` with the name passed to setConnection(), if any:
     /// "connections/*/host" becomes "connections/server2/host".
@@ -55,7 +55,7 @@ public:
     void scrollTo(QWidget *widget);
     PlanSession &session() const { return m_session; }
     /// Hides the issues for which `isExcluded` returns true, because the page shows them elsewhere.
-    void setIssueExclusion(const std::function<bool(const Issue &)> &isExcluded)
+    void setIssueExclusionFilter(const std::function<bool(const Issue &)> &isExcluded)
     {
         m_isIssueExcluded = isExcluded;
     }
@@ -73,7 +73,7 @@ private:
     PlanSession &m_session;
     QVBoxLayout *m_rowsLayout;
     QList<FormRow *> m_rows;
-    QTimer m_issueTimer;
+    QTimer m_issueDelayTimer;
     int m_widestLabelWidth = 0;
     std::function<bool(const Issue &)> m_isIssueExcluded;
     bool m_isLoading = false;

@@ -26,7 +26,7 @@ namespace das {
 namespace {
 
 /// A large stretch factor lets fields grow to their maximum width before the trailing spacer grows.
-constexpr int kFieldStretch = 1000;
+constexpr int kFieldStretchFactor = 1000;
 
 /// Returns the widget that receives the keyboard focus on behalf of `field`. Screen readers
 /// describe this widget, so accessible texts must be set on it.
@@ -73,18 +73,19 @@ FormRow::FormRow(Form &form) : m_form(form)
     m_belowFieldsLayout->addWidget(m_explanation);
 }
 
-QLineEdit *FormRow::addLineEdit(const LineField &field)
+QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
 {
     auto *edit = new QLineEdit;
     edit->setPlaceholderText(field.placeholder);
-    addSetting(field.fieldKey, field.objectName, edit, field.width,
-               [this, edit, field](const ClusterPlan &plan) {
-                   const QSignalBlocker blocker(edit);
-                   const QString text =
-                       field.read ? field.read(plan) : valueOf(plan, field.fieldKey).toString();
-                   if (edit->text() != text)
-                       edit->setText(text);
-               });
+    addSettingField(field.fieldKey, field.objectName, edit, field.width,
+                    [this, edit, field](const ClusterPlan &plan) {
+                        const QSignalBlocker blocker(edit);
+                        const QString text = field.read
+                                                 ? field.read(plan)
+                                                 : settingValue(plan, field.fieldKey).toString();
+                        if (edit->text() != text)
+                            edit->setText(text);
+                    });
     // Use textChanged(), because dictation and completion change the text without textEdited().
     connect(edit, &QLineEdit::textChanged, this, [this, field](const QString &text) {
         const QString planKey = m_form.toPlanKey(field.fieldKey);
@@ -111,15 +112,15 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
     auto *box = new QSpinBox;
     box->setRange(settingAt(fieldKey)->minimum, settingAt(fieldKey)->maximum);
     box->setLocale(QLocale::c()); // Use ASCII digits, as in the configuration files.
-    addSetting(fieldKey, objectName, box, kPortWidth,
-               [this, box, fieldKey](const ClusterPlan &plan) {
-                   const QSignalBlocker blocker(box);
-                   const int value = valueOf(plan, fieldKey).toInt();
-                   // Widen the range if necessary, so that an out-of-range value in the plan is
-                   // shown unchanged.
-                   box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
-                   box->setValue(value);
-               });
+    addSettingField(
+        fieldKey, objectName, box, kPortFieldChars, [this, box, fieldKey](const ClusterPlan &plan) {
+            const QSignalBlocker blocker(box);
+            const int value = settingValue(plan, fieldKey).toInt();
+            // Widen the range if necessary, so that an out-of-range value in the plan is
+            // shown unchanged.
+            box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
+            box->setValue(value);
+        });
     connect(box, &QSpinBox::valueChanged, this, [this, fieldKey](int value) {
         const QString planKey = m_form.toPlanKey(fieldKey);
         m_form.session().update(
@@ -136,10 +137,10 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
 QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectName)
 {
     auto *box = new QCheckBox(settingLabel(fieldKey));
-    addSetting(fieldKey, objectName, box, kFullWidth,
-               [this, box, fieldKey](const ClusterPlan &plan) {
-                   box->setChecked(valueOf(plan, fieldKey).toBool());
-               });
+    addSettingField(fieldKey, objectName, box, kNoWidthLimit,
+                    [this, box, fieldKey](const ClusterPlan &plan) {
+                        box->setChecked(settingValue(plan, fieldKey).toBool());
+                    });
     connect(box, &QCheckBox::clicked, this, [this, fieldKey](bool on) {
         m_form.session().update(undoTextForSetting(fieldKey),
                                 [&](ClusterPlan &plan) { setValueAt(plan, fieldKey, on); });
@@ -148,21 +149,21 @@ QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectNa
     return box;
 }
 
-QComboBox *FormRow::addComboBox(const ChoiceField &field)
+QComboBox *FormRow::addComboBox(const ComboBoxSpec &field)
 {
     auto *box = new QComboBox;
-    addSetting(field.fieldKey, field.objectName, box, field.width,
-               [box, field](const ClusterPlan &plan) {
-                   const QStringList choices = field.choices(plan);
-                   QStringList currentChoices;
-                   for (int i = 0; i < box->count(); ++i)
-                       currentChoices.append(box->itemText(i));
-                   if (currentChoices != choices) {
-                       box->clear();
-                       box->addItems(choices);
-                   }
-                   box->setCurrentIndex(field.read(plan));
-               });
+    addSettingField(field.fieldKey, field.objectName, box, field.width,
+                    [box, field](const ClusterPlan &plan) {
+                        const QStringList choices = field.choices(plan);
+                        QStringList comboBoxItemTexts;
+                        for (int i = 0; i < box->count(); ++i)
+                            comboBoxItemTexts.append(box->itemText(i));
+                        if (comboBoxItemTexts != choices) {
+                            box->clear();
+                            box->addItems(choices);
+                        }
+                        box->setCurrentIndex(field.read(plan));
+                    });
     connect(box, &QComboBox::activated, this, [this, field](int index) {
         m_form.session().update(undoTextForSetting(field.fieldKey),
                                 [&](ClusterPlan &plan) { field.write(plan, index); });
@@ -217,7 +218,7 @@ void FormRow::setExplanation(const QString &text)
 
 void FormRow::load(const ClusterPlan &plan)
 {
-    for (const Binding &binding : std::as_const(m_bindings)) {
+    for (const FieldBinding &binding : std::as_const(m_fieldBindings)) {
         if (binding.load)
             binding.load(plan);
     }
@@ -225,7 +226,7 @@ void FormRow::load(const ClusterPlan &plan)
 
 void FormRow::showIssues(const QList<Issue> &issues, bool suppressNewIssues)
 {
-    for (Binding &binding : m_bindings) {
+    for (FieldBinding &binding : m_fieldBindings) {
         const auto found = std::ranges::find(issues, binding.fieldKey, &Issue::where);
         const Issue *issue = found == issues.end() ? nullptr : &*found;
         if (!suppressNewIssues || issue == nullptr || binding.issue->ruleId() == issue->id)
@@ -235,8 +236,8 @@ void FormRow::showIssues(const QList<Issue> &issues, bool suppressNewIssues)
 
 QWidget *FormRow::fieldForKey(const QString &fieldKey) const
 {
-    const auto found = std::ranges::find(m_bindings, fieldKey, &Binding::fieldKey);
-    return found == m_bindings.end() ? nullptr : found->field;
+    const auto found = std::ranges::find(m_fieldBindings, fieldKey, &FieldBinding::fieldKey);
+    return found == m_fieldBindings.end() ? nullptr : found->field;
 }
 
 void FormRow::changeEvent(QEvent *event)
@@ -246,55 +247,55 @@ void FormRow::changeEvent(QEvent *event)
         updateMetrics();
 }
 
-void FormRow::addSetting(const QString &fieldKey, const QString &objectName, QWidget *field,
-                         qreal width, const LoadFunction &load)
+void FormRow::addSettingField(const QString &fieldKey, const QString &objectName, QWidget *field,
+                              qreal width, const FieldLoader &load)
 {
     field->setObjectName(objectName);
     setHelp(*field, Text::tr(settingAt(fieldKey)->help));
-    const bool hasOwnLabel = qobject_cast<QCheckBox *>(field) != nullptr;
-    addField(hasOwnLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
+    const bool hasBuiltInLabel = qobject_cast<QCheckBox *>(field) != nullptr;
+    addField(hasBuiltInLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
 }
 
-QVariant FormRow::valueOf(const ClusterPlan &plan, const QString &fieldKey) const
+QVariant FormRow::settingValue(const ClusterPlan &plan, const QString &fieldKey) const
 {
     return valueAt(plan, m_form.toPlanKey(fieldKey)).value_or(PlanValue()).value;
 }
 
 void FormRow::addField(const QString &label, QWidget *field, const QString &fieldKey, qreal width,
-                       const LoadFunction &load)
+                       const FieldLoader &load)
 {
     const int position = m_fieldLayout->count() - 1;
-    const bool isFirst = m_bindings.isEmpty();
-    if (isFirst || !label.isEmpty()) {
+    const bool isFirstField = m_fieldBindings.isEmpty();
+    if (isFirstField || !label.isEmpty()) {
         auto *text = new QLabel(label);
         text->setBuddy(field);
-        if (isFirst) {
-            m_firstLabel = text;
+        if (isFirstField) {
+            m_firstFieldLabel = text;
             m_form.widenLabelColumnFor(*text);
         }
         m_fieldLayout->insertWidget(position, text);
-        if (!isFirst)
+        if (!isFirstField)
             m_fieldLayout->insertSpacing(position, Grid(this).lines(1.0 / 2));
     }
     if (field->accessibleName().isEmpty())
         field->setAccessibleName(withoutMnemonic(label));
-    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, field, kFieldStretch);
+    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, field, kFieldStretchFactor);
     addBinding(fieldKey, field, width, load);
 }
 
 void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
-                         const LoadFunction &load)
+                         const FieldLoader &load)
 {
     auto *issue = new FieldIssue;
     issue->setObjectName(field->objectName() + u"Finding"_s);
     // Place the issue below the field and above the row's explanation.
     m_belowFieldsLayout->insertWidget(m_belowFieldsLayout->count() - 1, issue);
-    m_bindings.append({.fieldKey = fieldKey,
-                       .field = field,
-                       .issue = issue,
-                       .description = focusTarget(*field).accessibleDescription(),
-                       .width = width,
-                       .load = load});
+    m_fieldBindings.append({.fieldKey = fieldKey,
+                            .field = field,
+                            .issue = issue,
+                            .description = focusTarget(*field).accessibleDescription(),
+                            .width = width,
+                            .load = load});
     connect(issue, &FieldIssue::fixRequested, this, [this, fieldKey, issue, field] {
         const QList<Issue> issues = m_form.issues();
         const auto found = std::ranges::find_if(issues, [&](const Issue &candidate) {
@@ -309,23 +310,23 @@ void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
     updateMetrics();
 }
 
-void FormRow::showIssue(Binding &binding, const Issue *issue)
+void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
 {
     if (issue == nullptr) {
-        if (binding.iconAction != nullptr)
-            binding.field->removeAction(binding.iconAction);
-        delete std::exchange(binding.iconAction, nullptr);
+        if (binding.severityIconAction != nullptr)
+            binding.field->removeAction(binding.severityIconAction);
+        delete std::exchange(binding.severityIconAction, nullptr);
         binding.issue->clear();
         updateAccessibleDescription(*binding.field, binding.description);
         return;
     }
     const QIcon severityIcon = icon(iconNameOf(issue->severity));
     auto *edit = qobject_cast<QLineEdit *>(binding.field);
-    if (edit != nullptr && binding.iconAction == nullptr)
-        binding.iconAction = edit->addAction(severityIcon, QLineEdit::TrailingPosition);
-    if (binding.iconAction != nullptr) {
-        binding.iconAction->setIcon(severityIcon);
-        binding.iconAction->setText(issue->message);
+    if (edit != nullptr && binding.severityIconAction == nullptr)
+        binding.severityIconAction = edit->addAction(severityIcon, QLineEdit::TrailingPosition);
+    if (binding.severityIconAction != nullptr) {
+        binding.severityIconAction->setIcon(severityIcon);
+        binding.severityIconAction->setText(issue->message);
     }
     binding.issue->show(*issue);
     updateAccessibleDescription(*binding.field, issue->message);
@@ -333,12 +334,12 @@ void FormRow::showIssue(Binding &binding, const Issue *issue)
 
 void FormRow::updateMetrics()
 {
-    if (m_firstLabel != nullptr) {
+    if (m_firstFieldLabel != nullptr) {
         // Subtract the spacing that the layout adds between the label and the field.
-        m_firstLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
+        m_firstFieldLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
     }
     m_belowFieldsLayout->setContentsMargins(directionalMargins(m_form.labelColumnWidth(), 0, 0, 0));
-    for (const Binding &binding : std::as_const(m_bindings)) {
+    for (const FieldBinding &binding : std::as_const(m_fieldBindings)) {
         if (binding.width <= 0)
             continue;
         // Limit only the maximum width, so that the field can shrink in a narrow window.

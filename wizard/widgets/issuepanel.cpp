@@ -32,7 +32,7 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
     whyButton->setRule(issue.id);
     if (issue.fix.apply) {
         m_fixButton = newButton({}, {});
-        setFixLabel(*m_fixButton, issue.fix.label);
+        setFixButtonText(*m_fixButton, issue.fix.label);
         layout->addWidget(m_fixButton, 0, Qt::AlignVCenter);
     }
     setAccessibleName(issue.message);
@@ -104,7 +104,7 @@ void IssuePanel::paintEvent(QPaintEvent * /*event*/)
         return paintCard(painter, *this, rect(), tint);
     painter.fillRect(rect(), tint);
     if (m_shape == Shape::Row)
-        painter.fillRect(0, 0, width(), 1, hairline(palette()));
+        painter.fillRect(0, 0, width(), 1, hairlineColour(palette()));
     if (hasFocus()) {
         painter.setPen(QPen(palette().color(QPalette::Highlight), 2));
         painter.drawRect(rect().adjusted(1, 1, -1, -1));

@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxStripRows = 3;
+constexpr qsizetype kMaxVisibleIssues = 3;
 /// The strip collapses to one line if the table above it would show fewer rows than this.
 constexpr int kMinVisibleTableRows = 6;
 constexpr qreal kPopoverWidthChars = 120;
@@ -37,41 +37,41 @@ const QWidget *visiblePageArea(const IssueStrip &strip)
 
 } // namespace
 
-IssueStrip::IssueStrip(PlanSession &session, QStringList keyPrefixes, QWidget *parent)
+IssueStrip::IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QWidget *parent)
     : QFrame(parent),
       m_session(session),
-      m_keyPrefixes(std::move(keyPrefixes)),
+      m_settingPathPrefixes(std::move(settingPathPrefixes)),
       m_scrollArea(new QScrollArea(this))
 {
-    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    policy.setHeightForWidth(true);
-    setSizePolicy(policy);
+    QSizePolicy fixedHeightPolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    fixedHeightPolicy.setHeightForWidth(true);
+    setSizePolicy(fixedHeightPolicy);
     makeScrollAreaFrameless(*m_scrollArea);
     m_scrollArea->setWidgetResizable(true);
-    connect(&session, &PlanSession::planChanged, this, &IssueStrip::rebuild);
-    connect(&session, &PlanSession::issuesChanged, this, &IssueStrip::rebuild);
-    rebuild();
+    connect(&session, &PlanSession::planChanged, this, &IssueStrip::rebuildRows);
+    connect(&session, &PlanSession::issuesChanged, this, &IssueStrip::rebuildRows);
+    rebuildRows();
 }
 
-void IssueStrip::setKeyPrefixes(const QStringList &keyPrefixes)
+void IssueStrip::setKeyPrefixes(const QStringList &settingPathPrefixes)
 {
-    m_keyPrefixes = keyPrefixes;
-    rebuild();
+    m_settingPathPrefixes = settingPathPrefixes;
+    rebuildRows();
 }
 
 void IssueStrip::setExtraIssues(const QList<Issue> &issues)
 {
-    if (issues.isEmpty() && m_extraIssues.isEmpty())
+    if (issues.isEmpty() && m_pageReportedIssues.isEmpty())
         return;
-    m_extraIssues = issues;
-    rebuild();
+    m_pageReportedIssues = issues;
+    rebuildRows();
 }
 
 void IssueStrip::collapseToMakeRoomFor(QTableView &table)
 {
     m_table = &table;
     setTabOrder(&table, this);
-    rebuild();
+    rebuildRows();
 }
 
 QSize IssueStrip::sizeHint() const
@@ -91,14 +91,14 @@ int IssueStrip::heightForWidth(int width) const
     if (m_table == nullptr || height == 0)
         return height;
     const QWidget *page = visiblePageArea(*this);
-    if (m_collapsedAtPageSize != page->size()) {
+    if (m_pageSizeWhenCollapsed != page->size()) {
         const int pageBottom =
             page->height() - parentWidget()->layout()->contentsMargins().bottom();
         const int tableTop = m_table->mapTo(page, QPoint()).y();
         const int rowHeight = m_table->verticalHeader()->defaultSectionSize();
         const int minTableHeight =
             m_table->horizontalHeader()->height() + kMinVisibleTableRows * rowHeight;
-        m_collapsedAtPageSize =
+        m_pageSizeWhenCollapsed =
             pageBottom - tableTop - height < minTableHeight ? page->size() : QSize();
     }
     return isCollapsed() ? collapsedHeight() : height;
@@ -106,7 +106,7 @@ int IssueStrip::heightForWidth(int width) const
 
 bool IssueStrip::isCollapsed() const
 {
-    return m_table != nullptr && m_collapsedAtPageSize == visiblePageArea(*this)->size();
+    return m_table != nullptr && m_pageSizeWhenCollapsed == visiblePageArea(*this)->size();
 }
 
 int IssueStrip::collapsedHeight() const
@@ -114,24 +114,24 @@ int IssueStrip::collapsedHeight() const
     return Grid(this).lines(5.0 / 3) + 4;
 }
 
-/// Returns the height in pixels of the strip when it is not collapsed. The strip has no layout of
-/// its own, because Qt would then ask that layout for the height instead of heightForWidth().
+/// Returns the height in pixels of the strip when it is not collapsed. The row heights are added up
+/// by hand, because with a QLayout on the strip, Qt would never call heightForWidth().
 int IssueStrip::expandedHeight(int width) const
 {
-    if (m_content == nullptr)
+    if (m_rowsWidget == nullptr)
         return 0;
-    const QLayout *rows = m_content->layout();
+    const QLayout *rows = m_rowsWidget->layout();
     int height = 2;
     const int count =
-        std::min(rows->count(), static_cast<int>(kMaxStripRows) + (m_showsAll ? 0 : 1));
+        std::min(rows->count(), static_cast<int>(kMaxVisibleIssues) + (m_showsAllIssues ? 0 : 1));
     for (int i = 0; i < count; ++i) {
         const QLayoutItem *row = rows->itemAt(i);
         height += row->hasHeightForWidth() ? row->heightForWidth(std::max(1, width - 2))
                                            : row->sizeHint().height();
     }
-    if (m_showsAll)
-        // Add the height of the "4 more" button, which is gone once all issues are listed, so that
-        // the strip does not change size.
+    if (m_showsAllIssues)
+        // Expanding the list removes the "N more" button. Keep the button's height, so that the
+        // strip does not change size.
         height += Grid(this).lines(2);
     return height;
 }
@@ -166,13 +166,14 @@ void IssueStrip::paintEvent(QPaintEvent * /*event*/)
 /// Returns the index of the row that contains the keyboard focus, or -1 if no row does.
 int IssueStrip::focusedRowIndex() const
 {
-    const QWidget *focus = QApplication::focusWidget();
-    const auto containsFocus = [focus](const QWidget *widget) {
-        return widget != nullptr && (widget == focus || widget->isAncestorOf(focus));
+    const QWidget *focusedWidget = QApplication::focusWidget();
+    const auto containsFocus = [focusedWidget](const QWidget *widget) {
+        return widget != nullptr &&
+               (widget == focusedWidget || widget->isAncestorOf(focusedWidget));
     };
-    const int count = m_content == nullptr ? 0 : m_content->layout()->count();
+    const int count = m_rowsWidget == nullptr ? 0 : m_rowsWidget->layout()->count();
     for (int i = 0; i < count; ++i) {
-        if (containsFocus(m_content->layout()->itemAt(i)->widget()))
+        if (containsFocus(m_rowsWidget->layout()->itemAt(i)->widget()))
             return i;
     }
     return containsFocus(m_collapsedRow) ? 0 : -1;
@@ -180,52 +181,52 @@ int IssueStrip::focusedRowIndex() const
 
 void IssueStrip::focusRow(int index) const
 {
-    const QLayout *rows = m_content->layout();
+    const QLayout *rows = m_rowsWidget->layout();
     if (rows->isEmpty())
         return;
     QWidget *row =
         isCollapsed() ? m_collapsedRow : rows->itemAt(std::min(index, rows->count() - 1))->widget();
     const auto *panel = qobject_cast<IssuePanel *>(row);
-    QWidget *fix = panel == nullptr ? nullptr : panel->fixButton();
-    (fix == nullptr ? row : fix)->setFocus(Qt::OtherFocusReason);
+    QWidget *fixButton = panel == nullptr ? nullptr : panel->fixButton();
+    (fixButton == nullptr ? row : fixButton)->setFocus(Qt::OtherFocusReason);
 }
 
 /// Recreates all rows. If a row had the focus, the new row at the same position gets the focus.
-void IssueStrip::rebuild()
+void IssueStrip::rebuildRows()
 {
     const int focusedRow = focusedRowIndex();
-    QList<Issue> issues = m_extraIssues + m_session.issuesUnder(m_keyPrefixes);
-    if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_content != nullptr)
+    QList<Issue> issues = m_pageReportedIssues + m_session.issuesUnder(m_settingPathPrefixes);
+    if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_rowsWidget != nullptr)
         return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
-    if (issues.size() <= kMaxStripRows)
-        m_showsAll = false;
-    m_content = new QWidget;
-    m_content->setAutoFillBackground(false);
-    auto *rows = newLayout<QVBoxLayout>(m_content, 0);
-    const qsizetype shownCount =
-        m_showsAll ? issues.size() : std::min(issues.size(), kMaxStripRows);
-    for (const Issue &issue : issues.first(shownCount))
-        rows->addWidget(newRow(issue, rows->count() == 0 ? IssuePanel::Shape::FirstRow
-                                                         : IssuePanel::Shape::Row));
-    if (shownCount < issues.size()) {
-        QPushButton *moreButton =
-            newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - shownCount)),
+    if (issues.size() <= kMaxVisibleIssues)
+        m_showsAllIssues = false;
+    m_rowsWidget = new QWidget;
+    m_rowsWidget->setAutoFillBackground(false);
+    auto *rows = newLayout<QVBoxLayout>(m_rowsWidget, 0);
+    const qsizetype visibleIssueCount =
+        m_showsAllIssues ? issues.size() : std::min(issues.size(), kMaxVisibleIssues);
+    for (const Issue &issue : issues.first(visibleIssueCount))
+        rows->addWidget(newIssueRow(issue, rows->count() == 0 ? IssuePanel::Shape::FirstRow
+                                                              : IssuePanel::Shape::Row));
+    if (visibleIssueCount < issues.size()) {
+        QPushButton *showMoreButton =
+            newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - visibleIssueCount)),
                       u"moreFindingsButton"_s);
-        moreButton->setFlat(true);
-        moreButton->setFixedHeight(Grid(this).lines(2));
+        showMoreButton->setFlat(true);
+        showMoreButton->setFixedHeight(Grid(this).lines(2));
         connect(
-            moreButton, &QPushButton::clicked, this,
+            showMoreButton, &QPushButton::clicked, this,
             [this] {
-                m_showsAll = true;
-                rebuild();
+                m_showsAllIssues = true;
+                rebuildRows();
             },
             Qt::QueuedConnection);
-        rows->addWidget(moreButton);
+        rows->addWidget(showMoreButton);
     }
-    m_scrollArea->setVerticalScrollBarPolicy(m_showsAll ? Qt::ScrollBarAsNeeded
-                                                        : Qt::ScrollBarAlwaysOff);
-    m_scrollArea->setWidget(m_content); // This deletes the previous rows.
+    m_scrollArea->setVerticalScrollBarPolicy(m_showsAllIssues ? Qt::ScrollBarAsNeeded
+                                                              : Qt::ScrollBarAlwaysOff);
+    m_scrollArea->setWidget(m_rowsWidget); // This deletes the previous rows.
     buildCollapsedRow(issues);
     setVisible(!issues.isEmpty());
     updateGeometry();
@@ -242,7 +243,7 @@ void IssueStrip::buildCollapsedRow(const QList<Issue> &issues)
     m_collapsedRow = nullptr;
     if (m_table == nullptr || issues.isEmpty())
         return;
-    m_collapsedRow = newRow(issues.first(), IssuePanel::Shape::SingleLine);
+    m_collapsedRow = newIssueRow(issues.first(), IssuePanel::Shape::SingleLine);
     m_collapsedRow->setParent(this);
     if (issues.size() < 2)
         return;
@@ -259,15 +260,15 @@ void IssueStrip::openIssuePopover()
     if (m_popover == nullptr) {
         m_popover = new Popover(parentWidget());
         m_popover->setObjectName(u"findingsPopover"_s);
-        m_popoverStrip = new IssueStrip(m_session, m_keyPrefixes, m_popover);
+        m_popoverStrip = new IssueStrip(m_session, m_settingPathPrefixes, m_popover);
         m_popover->createTitledLayout(tr("Issues on this page"))->addWidget(m_popoverStrip);
         connect(m_popoverStrip, &IssueStrip::activated, m_popover, &Popover::closeAndReturnFocus);
         connect(m_popoverStrip, &IssueStrip::activated, this, &IssueStrip::activated);
-        connect(m_popoverStrip, &IssueStrip::fixed, m_popover, &Popover::closeAndReturnFocus);
-        connect(m_popoverStrip, &IssueStrip::fixed, this, &IssueStrip::fixed);
+        connect(m_popoverStrip, &IssueStrip::fixApplied, m_popover, &Popover::closeAndReturnFocus);
+        connect(m_popoverStrip, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
     }
-    m_popoverStrip->m_showsAll = true;
-    m_popoverStrip->setExtraIssues(m_extraIssues);
+    m_popoverStrip->m_showsAllIssues = true;
+    m_popoverStrip->setExtraIssues(m_pageReportedIssues);
     m_popover->openAt(this, Grid(this).chars(kPopoverWidthChars));
 }
 
@@ -275,12 +276,12 @@ void IssueStrip::openIssuePopover()
 /// widgets at the end of the window's tab order.
 void IssueStrip::updateTabOrder()
 {
-    QWidget *previous = this;
+    QWidget *previousTabStop = this;
     for (QWidget *widget : findChildren<QWidget *>()) {
         if (widget->focusPolicy() == Qt::NoFocus)
             continue;
-        setTabOrder(previous, widget);
-        previous = widget;
+        setTabOrder(previousTabStop, widget);
+        previousTabStop = widget;
     }
 }
 
@@ -295,7 +296,7 @@ void IssueStrip::announceNewIssues(const QList<Issue> &issues)
     m_announcedMessages = messages;
 }
 
-IssuePanel *IssueStrip::newRow(const Issue &issue, IssuePanel::Shape shape)
+IssuePanel *IssueStrip::newIssueRow(const Issue &issue, IssuePanel::Shape shape)
 {
     auto *row = new IssuePanel(issue, shape);
     row->setActivationHandler([this, planKey = issue.where] { emit activated(planKey); });
@@ -306,10 +307,10 @@ IssuePanel *IssueStrip::newRow(const Issue &issue, IssuePanel::Shape shape)
         row->fixButton(), &QPushButton::clicked, this,
         [this, issue] {
             m_session.applyFix(issue);
-            const bool hasFocusOnNextFix =
+            const bool isNextFixButtonFocused =
                 focusedRowIndex() >= 0 && qobject_cast<QPushButton *>(QApplication::focusWidget());
-            if (!hasFocusOnNextFix)
-                emit fixed(issue.where);
+            if (!isNextFixButtonFocused)
+                emit fixApplied(issue.where);
         },
         Qt::QueuedConnection);
     return row;

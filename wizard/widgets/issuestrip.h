@@ -21,11 +21,11 @@ class IssueStrip : public QFrame {
 
 public:
     /// Creates a strip that lists the validation issues whose setting paths start with one of
-    /// `keyPrefixes`, such as "nodes". The strip updates itself when the issues change.
-    IssueStrip(PlanSession &session, QStringList keyPrefixes, QWidget *parent);
-    void setKeyPrefixes(const QStringList &keyPrefixes);
-    /// Sets issues that come from the page instead of the session, such as test results. They are
-    /// listed before the session's issues of the same severity.
+    /// `settingPathPrefixes`, such as "nodes". The strip updates itself when the issues change.
+    IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QWidget *parent);
+    void setKeyPrefixes(const QStringList &settingPathPrefixes);
+    /// Adds issues that the page found itself, such as failed connection tests, to the list of
+    /// validation issues. Each call replaces the issues of the previous call.
     void setExtraIssues(const QList<Issue> &issues);
     /// Lets the strip collapse to one line whenever `table`, which is above it, would otherwise
     /// show too few rows. A button on that line opens the full list in a popover.
@@ -42,7 +42,7 @@ signals:
     void activated(const QString &planKey);
     /// Emitted after the user has applied an issue's automatic fix, so that the page can focus the
     /// field of the setting `planKey`. Not emitted if the focus has moved to the next fix button.
-    void fixed(const QString &planKey);
+    void fixApplied(const QString &planKey);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -51,8 +51,8 @@ protected:
 private:
     int focusedRowIndex() const;
     void focusRow(int index) const;
-    void rebuild();
-    IssuePanel *newRow(const Issue &issue, IssuePanel::Shape shape);
+    void rebuildRows();
+    IssuePanel *newIssueRow(const Issue &issue, IssuePanel::Shape shape);
     void buildCollapsedRow(const QList<Issue> &issues);
     void openIssuePopover();
     int expandedHeight(int width) const;
@@ -63,20 +63,20 @@ private:
     void announceNewIssues(const QList<Issue> &issues);
 
     PlanSession &m_session;
-    QStringList m_keyPrefixes;
-    QList<Issue> m_extraIssues;
+    QStringList m_settingPathPrefixes;
+    QList<Issue> m_pageReportedIssues;
     QScrollArea *m_scrollArea;
-    QWidget *m_content = nullptr;
+    QWidget *m_rowsWidget = nullptr;
     const QTableView *m_table = nullptr;
     /// The single row with the most severe issue, shown while the strip is collapsed.
     QWidget *m_collapsedRow = nullptr;
     Popover *m_popover = nullptr;
     /// The full list of issues inside m_popover.
     IssueStrip *m_popoverStrip = nullptr;
-    /// The page size at which the strip collapsed, or an invalid size. The strip stays collapsed
-    /// until the page is resized, so that the layout does not jump as issues come and go.
-    mutable QSize m_collapsedAtPageSize;
-    bool m_showsAll = false;
+    /// The size that the page had when the strip collapsed to one line; invalid while expanded.
+    /// The strip stays collapsed until the page is resized, so that the layout does not jump.
+    mutable QSize m_pageSizeWhenCollapsed;
+    bool m_showsAllIssues = false;
     /// The messages of the current issues, kept so that screen readers announce only new issues.
     QStringList m_announcedMessages;
 };

@@ -50,12 +50,12 @@ private:
 };
 
 /// The positions and wrapped texts of one IssueRow at a given width in pixels.
-struct RowLayout {
-    RowLayout(const IssueRow &row, const QFont &font, int width, Qt::LayoutDirection direction)
+struct IssueRowLayout {
+    IssueRowLayout(const IssueRow &row, const QFont &font, int width, Qt::LayoutDirection direction)
         : grid(font),
-          textLeft(grid.lines(2.0 / 3) +
-                   (row.icon.isEmpty() ? 0 : iconSize() + grid.lines(1.0 / 2))),
-          textWidth(qMax(grid.chars(10), width - textLeft - grid.lines(2.0 / 3))),
+          textLeftOffset(grid.lines(2.0 / 3) +
+                         (row.icon.isEmpty() ? 0 : iconSize() + grid.lines(1.0 / 2))),
+          textWidth(qMax(grid.chars(10), width - textLeftOffset - grid.lines(2.0 / 3))),
           title(row.title, scaledFont(font, 1, QFont::DemiBold), textWidth, direction),
           detail(row.detail, font, textWidth, direction),
           location(row.location, scaledFont(font, 0.9), textWidth, direction)
@@ -70,7 +70,7 @@ struct RowLayout {
     }
 
     Grid grid;
-    int textLeft; ///< The offset of the texts from the row's leading edge, in pixels.
+    int textLeftOffset; ///< The offset of the texts from the row's leading edge, in pixels.
     int textWidth;
     WrappedText title;
     WrappedText detail;
@@ -83,8 +83,8 @@ public:
 
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        const RowLayout row(m_view->rows()[index.row()], option.font, m_view->viewport()->width(),
-                            option.direction);
+        const IssueRowLayout row(m_view->rows()[index.row()], option.font,
+                                 m_view->viewport()->width(), option.direction);
         return {0, row.height()};
     }
 
@@ -92,10 +92,10 @@ public:
                const QModelIndex &index) const override
     {
         const IssueRow &row = m_view->rows()[index.row()];
-        const RowLayout layout(row, option.font, option.rect.width(), option.direction);
+        const IssueRowLayout layout(row, option.font, option.rect.width(), option.direction);
         painter->save();
         paintBackground(painter, option, row, index.row() == 0);
-        const int iconSize = RowLayout::iconSize();
+        const int iconSize = IssueRowLayout::iconSize();
         const int top = option.rect.top() + layout.gap();
         const QRect iconRect(option.rect.left() + layout.grid.lines(2.0 / 3),
                              top + qMax(0, (layout.grid.lines() - iconSize + 1) / 2), iconSize,
@@ -103,11 +103,11 @@ public:
         if (!row.icon.isEmpty())
             icon(row.icon).paint(painter,
                                  QStyle::visualRect(option.direction, option.rect, iconRect));
-        const QRect textRect(option.rect.left() + layout.textLeft, top, layout.textWidth, 0);
+        const QRect textRect(option.rect.left() + layout.textLeftOffset, top, layout.textWidth, 0);
         QPoint position = QStyle::visualRect(option.direction, option.rect, textRect).topLeft();
         painter->setPen(option.palette.color(QPalette::Active, QPalette::Text));
         layout.title.draw(painter, position);
-        painter->setPen(secondaryText(option.palette, QPalette::Base));
+        painter->setPen(secondaryTextColour(option.palette, QPalette::Base));
         position.ry() += layout.title.height();
         layout.detail.draw(painter, position);
         position.ry() += layout.detail.height();
@@ -119,12 +119,12 @@ private:
     static void paintBackground(QPainter *painter, const QStyleOptionViewItem &option,
                                 const IssueRow &row, bool isFirst)
     {
-        const bool isTinted = row.severity && *row.severity != Severity::Hint;
-        painter->fillRect(option.rect, isTinted ? severityTint(*row.severity, option.palette)
-                                                : option.palette.color(QPalette::Base));
+        const bool hasSeverityTint = row.severity && *row.severity != Severity::Hint;
+        painter->fillRect(option.rect, hasSeverityTint ? severityTint(*row.severity, option.palette)
+                                                       : option.palette.color(QPalette::Base));
         if (!isFirst)
             painter->fillRect(option.rect.left(), option.rect.top(), option.rect.width(), 1,
-                              hairline(option.palette, QPalette::Base));
+                              hairlineColour(option.palette, QPalette::Base));
         if (option.state.testFlag(QStyle::State_HasFocus)) {
             painter->setPen(
                 QPen(QApplication::palette().color(QPalette::Active, QPalette::Highlight), 2));
@@ -137,10 +137,10 @@ private:
 
 QString accessibleRowText(const IssueRow &row)
 {
-    QStringList parts{row.severity ? severityName(*row.severity) : QString(), row.title, row.detail,
-                      row.location};
-    parts.removeAll({});
-    return parts.join(u", "_s);
+    QStringList textParts{row.severity ? severityName(*row.severity) : QString(), row.title,
+                          row.detail, row.location};
+    textParts.removeAll({});
+    return textParts.join(u", "_s);
 }
 
 class IssuesModel : public RowsModel<IssueRow> {
@@ -165,19 +165,19 @@ public:
 
 IssueRow toIssueRow(const Issue &issue)
 {
-    QStringList parts{withFullStop(issue.detail), withFullStop(issue.fix.label)};
-    parts.removeAll({});
+    QStringList textParts{withFullStop(issue.detail), withFullStop(issue.fix.label)};
+    textParts.removeAll({});
     QString location = issue.place.line > 0 ? issue.place.text() : issue.place.file;
     if (issue.count > 1)
         location = IssuesView::tr("%1, the first of %2", "file and line, number of times")
                        .arg(location, QString::number(issue.count));
-    parts.prepend(withFullStop(issue.message));
-    const Error reportLine{severityName(issue.severity) + u": "_s + parts.join(u' '),
+    textParts.prepend(withFullStop(issue.message));
+    const Error reportLine{severityName(issue.severity) + u": "_s + textParts.join(u' '),
                            issue.place.file, static_cast<int>(issue.place.line)};
     return {.icon = iconNameOf(issue.severity),
             .severity = issue.severity,
             .title = issue.message,
-            .detail = parts.mid(1).join(u' '),
+            .detail = textParts.mid(1).join(u' '),
             .location = location,
             .planKey = issue.where,
             .reportLine = reportLine.text()};
@@ -196,7 +196,7 @@ IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setEditTriggers(QAbstractItemView::NoEditTriggers);
-    followItemViewPalette(*this);
+    keepItemViewPaletteApplied(*this);
     // RowsModel updates rows in place, so recompute the row heights when the texts change.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             &IssuesView::scheduleDelayedItemsLayout);
@@ -216,7 +216,7 @@ const QList<IssueRow> &IssuesView::rows() const
     return m_model->rows();
 }
 
-void IssuesView::selectFirst()
+void IssuesView::selectFirstIssue()
 {
     const auto first = std::ranges::find_if_not(rows(), &QString::isEmpty, &IssueRow::icon);
     setCurrentIndex(m_model->index(static_cast<int>(first - rows().begin()), 0));

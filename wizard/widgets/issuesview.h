@@ -43,7 +43,7 @@ public:
     void setRows(const QList<IssueRow> &rows);
     const QList<IssueRow> &rows() const;
     /// Makes the first row that is not a heading the current row.
-    void selectFirst();
+    void selectFirstIssue();
 
 signals:
     /// Emitted when the user activates an issue about a plan setting. `planKey` is the setting's

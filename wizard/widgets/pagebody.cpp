@@ -38,9 +38,8 @@ void PageBody::resizeEvent(QResizeEvent *event)
     resizeContent();
 }
 
-/// Resizes the content to fill the viewport, but not below its minimum height.
-/// QScrollArea::setWidgetResizable() is not used, because the page would then scroll instead of
-/// letting a table shrink below its preferred height.
+/// Resizes the content to fill the viewport, but not below the content's minimum height. With
+/// QScrollArea::setWidgetResizable(), a short window would scroll instead of shrinking its table.
 void PageBody::resizeContent()
 {
     const QSize viewportSize = viewport()->size();

@@ -21,10 +21,10 @@ void Panel::setHighlighted(bool on)
 
 void Panel::paintEvent(QPaintEvent * /*event*/)
 {
-    const bool usesWindowColour =
+    const bool hasWindowBackground =
         m_surface == Surface::Window || (m_surface == Surface::Choice && isDark(palette()));
     const QColor fill =
-        palette().color(QPalette::Active, usesWindowColour ? QPalette::Window : QPalette::Base);
+        palette().color(QPalette::Active, hasWindowBackground ? QPalette::Window : QPalette::Base);
     QPainter painter(this);
     paintCard(painter, *this, rect(), fill, m_isHighlighted);
 }

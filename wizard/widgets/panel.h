@@ -9,9 +9,9 @@ class Panel : public QFrame {
     Q_OBJECT
 
 public:
-    /// Selects the panel's background colour: QPalette::Base for read-only content, or
-    /// QPalette::Window for input controls. Surface::Choice is Base in a light theme and Window in
-    /// a dark theme, where the outlines of controls would be invisible on Base.
+    /// Selects the panel's background colour. Base and Window are the QPalette colours, for
+    /// read-only content and input controls respectively. Choice uses Base in a light theme, but
+    /// Window in a dark theme to keep the outlines of controls visible.
     enum class Surface : quint8 { Base, Window, Choice };
 
     explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base);

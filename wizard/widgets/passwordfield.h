@@ -14,11 +14,11 @@ class PasswordField : public QLineEdit {
     Q_OBJECT
 
 public:
-    /// Creates a field for the secret called `passwordName` (see plan/secrets.h).
+    /// Creates a field that edits the session's password `passwordName` (see plan/secrets.h).
     PasswordField(PlanSession &session, const QString &passwordName, const QString &objectName,
                   QWidget *parent = nullptr);
 
-    /// Switches the field to the secret called `name` and masks the text.
+    /// Makes the field edit another of the session's passwords, `name`, and masks the text.
     void setPasswordName(const QString &name);
 
     bool isRevealed() const { return echoMode() == QLineEdit::Normal; }

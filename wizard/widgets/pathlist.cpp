@@ -16,7 +16,8 @@ constexpr qreal kRowHeightLines = 5.0 / 3;
 
 } // namespace
 
-PathList::PathList(const QString &id, int visibleRows, const PathListTexts &texts, QWidget *parent)
+PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &texts,
+                   QWidget *parent)
     : QWidget(parent),
       m_iconName(texts.iconName),
       m_list(new QListWidget)
@@ -31,9 +32,9 @@ PathList::PathList(const QString &id, int visibleRows, const PathListTexts &text
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setUniformItemSizes(true);
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_list->setFixedHeight(visibleRows * Grid(this).lines(kRowHeightLines) +
+    m_list->setFixedHeight(visibleRowCount * Grid(this).lines(kRowHeightLines) +
                            2 * m_list->frameWidth());
-    followItemViewPalette(*m_list);
+    keepItemViewPaletteApplied(*m_list);
     auto *layout = newLayout<QHBoxLayout>(this);
     layout->addWidget(m_list, 1);
     QPushButton *addButton =
@@ -83,12 +84,12 @@ void PathList::setPaths(const QStringList &paths)
 
 void PathList::removeSelected()
 {
-    const QList<QListWidgetItem *> selected = m_list->selectedItems();
-    if (selected.isEmpty())
+    const QList<QListWidgetItem *> selectedItems = m_list->selectedItems();
+    if (selectedItems.isEmpty())
         return;
-    qDeleteAll(selected);
+    qDeleteAll(selectedItems);
     m_removeButton->setEnabled(!m_list->selectedItems().isEmpty());
-    emit removed(paths());
+    emit pathsRemoved(paths());
 }
 
 } // namespace das

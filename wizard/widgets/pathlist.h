@@ -26,9 +26,9 @@ class PathList : public QWidget {
     Q_OBJECT
 
 public:
-    /// Creates a list that is `visibleRows` tall. `id` determines the object names: "home" yields
-    /// "homesList", "addHomeButton" and "removeHomeButton".
-    PathList(const QString &id, int visibleRows, const PathListTexts &texts,
+    /// Creates a list that is `visibleRowCount` tall. `id` determines the object names: "home"
+    /// yields "homesList", "addHomeButton" and "removeHomeButton".
+    PathList(const QString &id, int visibleRowCount, const PathListTexts &texts,
              QWidget *parent = nullptr);
 
     QStringList paths() const;
@@ -37,7 +37,7 @@ public:
 signals:
     void addRequested();
     /// Emitted after the user has removed entries from the list.
-    void removed(const QStringList &remainingPaths);
+    void pathsRemoved(const QStringList &remainingPaths);
 
 private:
     void removeSelected();

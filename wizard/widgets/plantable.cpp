@@ -27,12 +27,12 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
     const auto count = static_cast<int>(columns.size());
     for (; spareWidth < 0 && count > 0; ++spareWidth)
         --std::ranges::max_element(columns)->first;
-    for (int remainingColumns = count; const auto &[width, column] : std::as_const(columns)) {
+    for (int remainingColumnCount = count; const auto &[width, column] : std::as_const(columns)) {
         // Give each column an equal share of the width that is still left, so that no pixel is lost
         // to rounding.
-        const int extraWidth = spareWidth / remainingColumns--;
-        header->resizeSection(column, width + extraWidth);
-        spareWidth -= extraWidth;
+        const int spareWidthShare = spareWidth / remainingColumnCount--;
+        header->resizeSection(column, width + spareWidthShare);
+        spareWidth -= spareWidthShare;
     }
 }
 
@@ -57,7 +57,7 @@ PlanTable::PlanTable(const QString &objectName, QWidget *parent) : QTableView(pa
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSectionsClickable(false);
     updateMetrics();
-    followItemViewPalette(*this);
+    keepItemViewPaletteApplied(*this);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty())
             edit(index);
@@ -81,8 +81,8 @@ void PlanTable::fitColumnsToWidth()
 
 void PlanTable::setVisibleRowRange(int minimum, int maximum)
 {
-    m_minimumRows = minimum;
-    m_maximumRows = maximum;
+    m_minVisibleRowCount = minimum;
+    m_maxVisibleRowCount = maximum;
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     updateGeometry();
 }
@@ -90,13 +90,14 @@ void PlanTable::setVisibleRowRange(int minimum, int maximum)
 QSize PlanTable::sizeHint() const
 {
     const int rows = model() == nullptr ? 0 : model()->rowCount();
-    const int visibleRows = std::clamp(rows, m_minimumRows, std::max(m_minimumRows, m_maximumRows));
+    const int visibleRows = std::clamp(rows, m_minVisibleRowCount,
+                                       std::max(m_minVisibleRowCount, m_maxVisibleRowCount));
     return {QTableView::sizeHint().width(), heightForRows(visibleRows)};
 }
 
 QSize PlanTable::minimumSizeHint() const
 {
-    return {Grid(this).chars(30), heightForRows(m_minimumRows)};
+    return {Grid(this).chars(30), heightForRows(m_minVisibleRowCount)};
 }
 
 int PlanTable::sizeHintForColumn(int column) const
@@ -118,7 +119,7 @@ void PlanTable::keyPressEvent(QKeyEvent *event)
     }
     if (state() != EditingState && event->key() == Qt::Key_Space &&
         !currentIndex().flags().testFlag(Qt::ItemIsEditable)) {
-        emit chooseRequested();
+        emit spaceKeyPressed();
         return;
     }
     QTableView::keyPressEvent(event);
@@ -160,14 +161,14 @@ void PlanTable::updateMetrics()
 }
 
 PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
-                            const QString &accessibleName, const QList<qreal> &minimumWidths,
-                            int stretchColumn)
+                            const QString &accessibleName,
+                            const QList<qreal> &minColumnWidthsInChars, int stretchColumn)
 {
     auto *table = new PlanTable(objectName);
     table->setAccessibleName(accessibleName);
     table->setModel(model);
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->setMinimumColumnWidths(minimumWidths);
+    table->setMinimumColumnWidths(minColumnWidthsInChars);
     table->horizontalHeader()->setStretchLastSection(false);
     table->horizontalHeader()->setSectionResizeMode(stretchColumn, QHeaderView::Stretch);
     return table;

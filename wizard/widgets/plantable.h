@@ -39,7 +39,7 @@ signals:
     /// Emitted when the user presses Delete while no cell is being edited.
     void removeRequested();
     /// Emitted when the user presses Space on a cell that is not editable.
-    void chooseRequested();
+    void spaceKeyPressed();
 
 protected:
     int sizeHintForColumn(int column) const override;
@@ -55,16 +55,16 @@ private:
 
     QList<qreal> m_minimumColumnWidths;
     bool m_fitsColumnsToWidth = false;
-    int m_minimumRows = 2;
+    int m_minVisibleRowCount = 2;
     /// The maximum height of the table in rows. If 0, there is no maximum: the table asks for
-    /// m_minimumRows rows and the layout may make it taller.
-    int m_maximumRows = 0;
+    /// m_minVisibleRowCount rows and the layout may make it taller.
+    int m_maxVisibleRowCount = 0;
 };
 
-/// Creates a table whose rows can be selected but not edited. `minimumWidths` are in character
-/// widths, and `stretchColumn` takes the remaining width.
+/// Creates a table whose rows can be selected but not edited. `minColumnWidthsInChars` are in
+/// character widths, and `stretchColumn` takes the remaining width.
 PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
-                            const QString &accessibleName, const QList<qreal> &minimumWidths,
-                            int stretchColumn);
+                            const QString &accessibleName,
+                            const QList<qreal> &minColumnWidthsInChars, int stretchColumn);
 
 } // namespace das

@@ -17,11 +17,12 @@ constexpr int kShadowWidth = 9;
 
 QList<QWidget *> reachableTabStops(const QWidget *container)
 {
-    QList<QWidget *> stops = tabStopsIn(*container);
-    stops.removeIf([container](const QWidget *stop) {
-        return !stop->isVisibleTo(container) || !stop->isEnabled() || stop->focusProxy() != nullptr;
+    QList<QWidget *> tabStops = tabStopsIn(*container);
+    tabStops.removeIf([container](const QWidget *tabStop) {
+        return !tabStop->isVisibleTo(container) || !tabStop->isEnabled() ||
+               tabStop->focusProxy() != nullptr;
     });
-    return stops;
+    return tabStops;
 }
 
 } // namespace
@@ -48,26 +49,26 @@ QVBoxLayout *Popover::createTitledLayout(const QString &title)
 
 void Popover::openAt(QWidget *anchor, int width)
 {
-    m_previousFocus = QApplication::focusWidget();
+    m_previouslyFocusedWidget = QApplication::focusWidget();
     const QWidget *host = parentWidget();
-    const int outerWidth = std::min(width + 2 * kShadowWidth, host->width());
-    setFixedWidth(outerWidth);
+    const int widthWithShadow = std::min(width + 2 * kShadowWidth, host->width());
+    setFixedWidth(widthWithShadow);
     const int preferredHeight = layout()->hasHeightForWidth()
-                                    ? layout()->totalHeightForWidth(outerWidth)
+                                    ? layout()->totalHeightForWidth(widthWithShadow)
                                     : sizeHint().height();
-    const int outerHeight = std::min(preferredHeight, host->height());
-    resize(outerWidth, outerHeight);
-    const QPoint anchorBottom = anchor->mapTo(host, QPoint(0, anchor->height()));
-    const int top = anchorBottom.y() + outerHeight <= host->height()
-                        ? anchorBottom.y()
-                        : anchorBottom.y() - anchor->height() - outerHeight;
-    move(std::clamp(anchorBottom.x() - kShadowWidth, 0, host->width() - outerWidth),
+    const int heightWithShadow = std::min(preferredHeight, host->height());
+    resize(widthWithShadow, heightWithShadow);
+    const QPoint anchorBottomLeft = anchor->mapTo(host, QPoint(0, anchor->height()));
+    const int top = anchorBottomLeft.y() + heightWithShadow <= host->height()
+                        ? anchorBottomLeft.y()
+                        : anchorBottomLeft.y() - anchor->height() - heightWithShadow;
+    move(std::clamp(anchorBottomLeft.x() - kShadowWidth, 0, host->width() - widthWithShadow),
          std::max(0, top));
     show();
     raise();
-    const QList<QWidget *> stops = reachableTabStops(this);
-    if (!stops.isEmpty())
-        stops.first()->setFocus(Qt::PopupFocusReason);
+    const QList<QWidget *> tabStops = reachableTabStops(this);
+    if (!tabStops.isEmpty())
+        tabStops.first()->setFocus(Qt::PopupFocusReason);
 }
 
 void Popover::growToFitContent()
@@ -77,9 +78,9 @@ void Popover::growToFitContent()
     m_content->layout()->invalidate();
     layout()->invalidate();
     const int hostHeight = parentWidget()->height();
-    const int outerHeight =
+    const int heightWithShadow =
         std::min(std::max(height(), layout()->totalHeightForWidth(width())), hostHeight);
-    setGeometry(x(), std::min(y(), hostHeight - outerHeight), width(), outerHeight);
+    setGeometry(x(), std::min(y(), hostHeight - heightWithShadow), width(), heightWithShadow);
 }
 
 void Popover::closeAndReturnFocus()
@@ -87,20 +88,20 @@ void Popover::closeAndReturnFocus()
     if (isHidden())
         return;
     hide();
-    if (m_previousFocus != nullptr)
-        m_previousFocus->setFocus(Qt::PopupFocusReason);
+    if (m_previouslyFocusedWidget != nullptr)
+        m_previouslyFocusedWidget->setFocus(Qt::PopupFocusReason);
     emit closed();
 }
 
 bool Popover::focusNextPrevChild(bool next)
 {
-    const QList<QWidget *> stops = reachableTabStops(this);
-    if (stops.isEmpty())
+    const QList<QWidget *> tabStops = reachableTabStops(this);
+    if (tabStops.isEmpty())
         return false;
-    const qsizetype currentIndex = stops.indexOf(QApplication::focusWidget());
-    const qsizetype count = stops.size();
-    const qsizetype nextIndex = (currentIndex + (next ? 1 : count - 1)) % count;
-    stops[nextIndex]->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    const qsizetype focusedTabStopIndex = tabStops.indexOf(QApplication::focusWidget());
+    const qsizetype count = tabStops.size();
+    const qsizetype nextTabStopIndex = (focusedTabStopIndex + (next ? 1 : count - 1)) % count;
+    tabStops[nextTabStopIndex]->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     return true;
 }
 

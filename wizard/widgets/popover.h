@@ -40,7 +40,7 @@ protected:
 
 private:
     QWidget *m_content;
-    QPointer<QWidget> m_previousFocus;
+    QPointer<QWidget> m_previouslyFocusedWidget;
 };
 
 } // namespace das

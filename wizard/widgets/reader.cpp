@@ -28,9 +28,10 @@ public:
         const QVariant resource = QTextBrowser::loadResource(type, name);
         if (type != QTextDocument::ImageResource)
             return resource;
-        const qreal margins = 2 * document()->documentMargin() + document()->indentWidth();
+        const qreal horizontalMargins =
+            2 * document()->documentMargin() + document()->indentWidth();
         return QImage::fromData(resource.toByteArray())
-            .scaledToWidth(viewport()->width() - int(margins), Qt::SmoothTransformation);
+            .scaledToWidth(viewport()->width() - int(horizontalMargins), Qt::SmoothTransformation);
     }
 
 protected:

@@ -17,7 +17,7 @@ public:
     RememberCheck(PlanSession &session, const QString &passwordName, const QString &objectName,
                   QWidget *parent);
 
-    /// Switches the check box to the secret called `name` (see plan/secrets.h).
+    /// Selects which password the check box saves in the keyring (see plan/secrets.h for names).
     void setPasswordName(const QString &name);
     /// Returns a message for the user that states whether the password is saved in the keyring.
     QString explanation() const;

@@ -13,7 +13,7 @@ namespace das {
 /// Describes one column of a RowsModel.
 template <typename Row>
 struct RowColumn {
-    /// Returns a string for a row. A pointer to a QString member of Row also works.
+    /// A function that returns a cell's text from its row, or a member pointer such as &Row::name.
     using CellGetter = std::function<QString(const Row &)>;
 
     QString title;
@@ -75,7 +75,7 @@ public:
             return alignmentOf(column);
         if (role == StateDelegate::IconRole)
             return bool(column.icon);
-        return role == Qt::DisplayRole ? column.title : headerHelp(column.help, role);
+        return role == Qt::DisplayRole ? column.title : columnHelpHeaderData(column.help, role);
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override
     {
@@ -89,20 +89,20 @@ public:
     void setRows(const QList<Row> &rows)
     {
         const int count = rowCount();
-        const auto newCount = static_cast<int>(rows.size());
-        if (newCount < count) {
-            beginRemoveRows({}, newCount, count - 1);
-            m_rows.remove(newCount, count - newCount);
+        const auto newRowCount = static_cast<int>(rows.size());
+        if (newRowCount < count) {
+            beginRemoveRows({}, newRowCount, count - 1);
+            m_rows.remove(newRowCount, count - newRowCount);
             endRemoveRows();
-        } else if (newCount > count) {
-            beginInsertRows({}, count, newCount - 1);
+        } else if (newRowCount > count) {
+            beginInsertRows({}, count, newRowCount - 1);
             m_rows.append(rows.sliced(count));
             endInsertRows();
         }
         if (m_rows == rows)
             return;
         m_rows = rows;
-        emit dataChanged(index(0, 0), index(newCount - 1, columnCount() - 1));
+        emit dataChanged(index(0, 0), index(newRowCount - 1, columnCount() - 1));
     }
 
 private:

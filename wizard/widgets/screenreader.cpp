@@ -22,36 +22,39 @@ public:
         setAttribute(Qt::WA_TransparentForMouseEvents);
         lower();
         show();
-        m_batchTimer.setSingleShot(true);
-        connect(&m_batchTimer, &QTimer::timeout, this, &Announcer::sendAnnouncement);
+        m_announcementTimer.setSingleShot(true);
+        connect(&m_announcementTimer, &QTimer::timeout, this, &Announcer::sendAnnouncement);
     }
 
     /// Queues `text`. Texts queued during one pass of the event loop form a single announcement.
-    void enqueue(const QString &text)
+    void queueAnnouncement(const QString &text)
     {
-        m_pendingTexts.append(text);
-        m_batchTimer.start();
+        m_pendingAnnouncements.append(text);
+        m_announcementTimer.start();
     }
 
 private:
     void sendAnnouncement()
     {
-        setAccessibleName(m_pendingTexts.join(u'\n'));
-        m_pendingTexts.clear();
+        setAccessibleName(m_pendingAnnouncements.join(u'\n'));
+        m_pendingAnnouncements.clear();
         for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
             QAccessibleEvent event(this, kind);
             QAccessible::updateAccessibility(&event);
         }
     }
 
-    QTimer m_batchTimer;
-    QStringList m_pendingTexts;
+    QTimer m_announcementTimer;
+    QStringList m_pendingAnnouncements;
 };
 
 /// The accessibility interface for a widget that paints all its content and exposes no children.
-class AccessibleCanvas : public QAccessibleWidget {
+class ChildlessAccessibleWidget : public QAccessibleWidget {
 public:
-    explicit AccessibleCanvas(QWidget *widget) : QAccessibleWidget(widget, QAccessible::Canvas) {}
+    explicit ChildlessAccessibleWidget(QWidget *widget)
+        : QAccessibleWidget(widget, QAccessible::Canvas)
+    {
+    }
 
     int childCount() const override { return 0; }
     QAccessibleInterface *child(int /*index*/) const override { return nullptr; }
@@ -68,7 +71,7 @@ QAccessibleInterface *createAccessibleInterface(const QString &className, QObjec
     if (className == "QScrollArea"_L1)
         return new QAccessibleWidget(widget);
     if (className == "QGraphicsView"_L1)
-        return new AccessibleCanvas(widget);
+        return new ChildlessAccessibleWidget(widget);
     return nullptr;
 }
 
@@ -79,14 +82,14 @@ void prepareForScreenReaders()
     QAccessible::installFactory(createAccessibleInterface);
 }
 
-void announce(const QWidget &source, const QString &text)
+void announce(const QWidget &sourceWidget, const QString &text)
 {
-    if (!source.isVisible() || text.isEmpty())
+    if (!sourceWidget.isVisible() || text.isEmpty())
         return;
-    auto *announcer = source.window()->findChild<Announcer *>({}, Qt::FindDirectChildrenOnly);
+    auto *announcer = sourceWidget.window()->findChild<Announcer *>({}, Qt::FindDirectChildrenOnly);
     if (announcer == nullptr)
-        announcer = new Announcer(source.window());
-    announcer->enqueue(text);
+        announcer = new Announcer(sourceWidget.window());
+    announcer->queueAnnouncement(text);
 }
 
 } // namespace das

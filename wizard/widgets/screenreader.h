@@ -12,6 +12,6 @@ void prepareForScreenReaders();
 
 /// Makes screen readers announce `text`, regardless of which widget has the focus. Does nothing if
 /// `source` is not visible.
-void announce(const QWidget &source, const QString &text);
+void announce(const QWidget &sourceWidget, const QString &text);
 
 } // namespace das

@@ -22,7 +22,7 @@ void SecondaryLabel::setScale(qreal scale)
 
 void SecondaryLabel::setSecondary(bool on)
 {
-    m_isSecondary = on;
+    m_usesSecondaryColour = on;
     applyColour();
 }
 
@@ -31,11 +31,11 @@ int SecondaryLabel::heightForWidth(int width) const
     const HeightCacheKey cacheKey{text(), font(), contentsMargins()};
     if (cacheKey != m_heightCacheKey) {
         m_heightCacheKey = cacheKey;
-        m_heightCache.clear();
+        m_heightByWidthCache.clear();
     }
-    if (!m_heightCache.contains(width))
-        m_heightCache.insert(width, QLabel::heightForWidth(width));
-    return m_heightCache.value(width);
+    if (!m_heightByWidthCache.contains(width))
+        m_heightByWidthCache.insert(width, QLabel::heightForWidth(width));
+    return m_heightByWidthCache.value(width);
 }
 
 void SecondaryLabel::changeEvent(QEvent *event)
@@ -49,8 +49,8 @@ void SecondaryLabel::applyColour()
 {
     // Set both colour roles, because QLabel uses Text instead of WindowText on a Base background.
     const QPalette applicationPalette = QApplication::palette();
-    const QColor colour = m_isSecondary ? secondaryText(applicationPalette)
-                                        : applicationPalette.color(QPalette::Text);
+    const QColor colour = m_usesSecondaryColour ? secondaryTextColour(applicationPalette)
+                                                : applicationPalette.color(QPalette::Text);
     if (palette().color(QPalette::WindowText) == colour)
         return;
     QPalette labelPalette;

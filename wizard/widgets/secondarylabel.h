@@ -37,9 +37,9 @@ private:
         bool operator==(const HeightCacheKey &) const = default;
     };
 
-    bool m_isSecondary = true;
+    bool m_usesSecondaryColour = true;
     mutable HeightCacheKey m_heightCacheKey;
-    mutable QHash<int, int> m_heightCache; ///< The label's height, keyed by width.
+    mutable QHash<int, int> m_heightByWidthCache; ///< The label's height, keyed by width.
 };
 
 } // namespace das

@@ -26,11 +26,11 @@ QToolButton *newUndoRedoButton(QUndoStack &stack, bool isUndo)
     QToolButton *button = newToolButton(id, {}, id + u"Button"_s);
     button->setFocusPolicy(Qt::TabFocus);
     const auto updateButton = [button, &stack, isUndo] {
-        const bool isPossible = isUndo ? stack.canUndo() : stack.canRedo();
+        const bool canUndoOrRedo = isUndo ? stack.canUndo() : stack.canRedo();
         const QString name = isUndo ? SidePanel::tr("Undo") : SidePanel::tr("Redo");
         const QString commandText = isUndo ? stack.undoText() : stack.redoText();
-        button->setEnabled(isPossible);
-        button->setToolTip(isPossible ? name + u' ' + commandText : name);
+        button->setEnabled(canUndoOrRedo);
+        button->setToolTip(canUndoOrRedo ? name + u' ' + commandText : name);
         button->setAccessibleName(button->toolTip());
     };
     QObject::connect(&stack, &QUndoStack::indexChanged, button, updateButton);
@@ -44,7 +44,7 @@ QToolButton *newUndoRedoButton(QUndoStack &stack, bool isUndo)
 
 SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, QWidget *parent)
     : QWidget(parent),
-      m_steps(steps),
+      m_stepModel(steps),
       m_stepList(new StepList(steps))
 {
     setObjectName(u"sidePanel"_s);
@@ -58,37 +58,37 @@ SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, Q
     m_footer = createFooter();
     layout->addWidget(m_footer);
     connect(m_stepList, &StepList::stepChosen, this, &SidePanel::stepChosen);
-    connect(&steps, &StepModel::modelReset, this, &SidePanel::measureSteps);
+    connect(&steps, &StepModel::modelReset, this, &SidePanel::updateStepListWidth);
 }
 
 void SidePanel::setPlan(const QString &name, const QString &saveState)
 {
-    m_planButton->setText(name);
-    m_planButton->setAccessibleName(tr("Plan %1").arg(name));
-    m_planButton->updateGeometry();
+    m_planMenuButton->setText(name);
+    m_planMenuButton->setAccessibleName(tr("Plan %1").arg(name));
+    m_planMenuButton->updateGeometry();
     m_saveStateLabel->setText(saveState);
 }
 
-void SidePanel::setCounts(const IssueCounts &counts)
+void SidePanel::setIssueCounts(const IssueCounts &counts)
 {
     const std::array values{counts.errors, counts.warnings, counts.hints};
-    for (qsizetype i = 0; i < m_countLabels.size(); ++i) {
+    for (qsizetype i = 0; i < m_issueCountLabels.size(); ++i) {
         const qsizetype count = values.at(static_cast<size_t>(i));
-        m_countLabels[i]->setText(QString::number(count));
-        m_countLabels[i]->setVisible(count > 0);
-        m_countIcons[i]->setVisible(count > 0);
+        m_issueCountLabels[i]->setText(QString::number(count));
+        m_issueCountLabels[i]->setVisible(count > 0);
+        m_issueCountIcons[i]->setVisible(count > 0);
     }
     m_issuesButton->setEnabled(counts.errors + counts.warnings + counts.hints > 0);
     m_issuesButton->setAccessibleDescription(tr("%1 errors, %2 warnings, %3 hints")
                                                  .arg(counts.errors)
                                                  .arg(counts.warnings)
                                                  .arg(counts.hints));
-    applyWidth();
+    updatePanelWidth();
 }
 
 QList<QWidget *> SidePanel::tabStops() const
 {
-    return {m_planButton, m_undoButton, m_redoButton, m_stepList, m_issuesButton};
+    return {m_planMenuButton, m_undoButton, m_redoButton, m_stepList, m_issuesButton};
 }
 
 void SidePanel::paintEvent(QPaintEvent * /*event*/)
@@ -97,14 +97,14 @@ void SidePanel::paintEvent(QPaintEvent * /*event*/)
     painter.fillRect(rect(), palette().color(QPalette::Active, QPalette::Base));
     const QRect line =
         QStyle::visualRect(layoutDirection(), rect(), QRect(width() - 1, 0, 1, height()));
-    painter.fillRect(line, hairline(palette()));
+    painter.fillRect(line, hairlineColour(palette()));
 }
 
 void SidePanel::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        measureSteps();
+        updateStepListWidth();
 }
 
 QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
@@ -117,15 +117,15 @@ QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
     column->setSpacing(grid.lines(1.0 / 9));
     auto *row = new QHBoxLayout;
     row->setSpacing(0);
-    m_planButton = new ChevronButton(Qt::DownArrow);
-    m_planButton->setObjectName(u"planButton"_s);
-    m_planButton->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-    connect(m_planButton, &QToolButton::clicked, this, [this, planMenu] {
-        planMenu->popup(m_planButton->mapToGlobal(QPoint(0, m_planButton->height())));
+    m_planMenuButton = new ChevronButton(Qt::DownArrow);
+    m_planMenuButton->setObjectName(u"planButton"_s);
+    m_planMenuButton->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
+    connect(m_planMenuButton, &QToolButton::clicked, this, [this, planMenu] {
+        planMenu->popup(m_planMenuButton->mapToGlobal(QPoint(0, m_planMenuButton->height())));
     });
     m_undoButton = newUndoRedoButton(undoStack, true);
     m_redoButton = newUndoRedoButton(undoStack, false);
-    row->addWidget(m_planButton);
+    row->addWidget(m_planMenuButton);
     row->addStretch();
     row->addWidget(m_undoButton);
     row->addWidget(m_redoButton);
@@ -152,7 +152,7 @@ QWidget *SidePanel::createFooter()
         severityIcon->setAlignedToFirstLine(false);
         severityIcon->setIconSize(14);
         row->addWidget(severityIcon);
-        m_countIcons.append(severityIcon);
+        m_issueCountIcons.append(severityIcon);
         auto *count = new SecondaryLabel;
         count->setObjectName(name + u"Count"_s);
         count->setScale(0.9);
@@ -160,7 +160,7 @@ QWidget *SidePanel::createFooter()
         count->setContentsMargins(
             directionalMargins(grid.lines(1.0 / 6), 0, grid.lines(1.0 / 6), 0));
         row->addWidget(count);
-        m_countLabels.append(count);
+        m_issueCountLabels.append(count);
     }
     row->addStretch();
     m_issuesButton = new ChevronButton(Qt::RightArrow);
@@ -172,22 +172,22 @@ QWidget *SidePanel::createFooter()
     return footer;
 }
 
-void SidePanel::measureSteps()
+void SidePanel::updateStepListWidth()
 {
     const QFontMetrics metrics(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-    int widestTitle = metrics.horizontalAdvance(tr("Deployment synchronizer"));
-    for (int row = 0; row < m_steps.rowCount(); ++row)
-        widestTitle =
-            std::max(widestTitle, metrics.horizontalAdvance(m_steps.index(row).data().toString()));
+    int widestTitleWidth = metrics.horizontalAdvance(tr("Deployment synchronizer"));
+    for (int row = 0; row < m_stepModel.rowCount(); ++row)
+        widestTitleWidth = std::max(
+            widestTitleWidth, metrics.horizontalAdvance(m_stepModel.index(row).data().toString()));
     constexpr int kStepIconWidth = 20;
-    m_stepsWidth = widestTitle + kStepIconWidth + Grid(QApplication::font()).lines(7.0 / 3);
-    applyWidth();
+    m_stepListWidth = widestTitleWidth + kStepIconWidth + Grid(QApplication::font()).lines(7.0 / 3);
+    updatePanelWidth();
 }
 
-void SidePanel::applyWidth()
+void SidePanel::updatePanelWidth()
 {
     constexpr int kSeparatorWidth = 1;
-    setFixedWidth(std::max(m_stepsWidth, m_footer->sizeHint().width()) + kSeparatorWidth);
+    setFixedWidth(std::max(m_stepListWidth, m_footer->sizeHint().width()) + kSeparatorWidth);
 }
 
 } // namespace das

@@ -25,7 +25,7 @@ public:
 
     /// Shows the plan's name and its `saveState`, such as "Changed, not saved" or "Saved 14:02".
     void setPlan(const QString &name, const QString &saveState);
-    void setCounts(const IssueCounts &counts);
+    void setIssueCounts(const IssueCounts &counts);
     StepList *stepList() const { return m_stepList; }
     QToolButton *issuesButton() const { return m_issuesButton; }
     /// Returns the panel's focusable widgets in tab order.
@@ -42,19 +42,20 @@ protected:
 private:
     QWidget *createHeader(QUndoStack &undoStack, QMenu *planMenu);
     QWidget *createFooter();
-    void measureSteps();
-    void applyWidth();
+    void updateStepListWidth();
+    void updatePanelWidth();
 
-    StepModel &m_steps;
-    QToolButton *m_planButton = nullptr;
+    StepModel &m_stepModel;
+    QToolButton *m_planMenuButton = nullptr;
     QToolButton *m_undoButton = nullptr;
     QToolButton *m_redoButton = nullptr;
     SecondaryLabel *m_saveStateLabel = nullptr;
     StepList *m_stepList;
-    QList<QWidget *> m_countIcons;
-    QList<SecondaryLabel *> m_countLabels; ///< The error, warning and hint counts, in this order.
+    QList<QWidget *> m_issueCountIcons;
+    QList<SecondaryLabel *>
+        m_issueCountLabels; ///< The error, warning and hint counts, in this order.
     QWidget *m_footer = nullptr;
-    int m_stepsWidth = 0; ///< The width in pixels that the longest step title needs.
+    int m_stepListWidth = 0; ///< The width in pixels that the longest step title needs.
     QToolButton *m_issuesButton = nullptr;
 };
 

@@ -23,7 +23,7 @@ public:
     SpinnerTimer()
     {
         m_timer.setInterval(100ms);
-        connect(&m_timer, &QTimer::timeout, this, &SpinnerTimer::tick);
+        connect(&m_timer, &QTimer::timeout, this, &SpinnerTimer::advanceRotation);
     }
 
     /// Returns the current angle in degrees, and schedules a repaint of `widget` for the next angle
@@ -31,32 +31,32 @@ public:
     int angle(QWidget *widget)
     {
         if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) > 0) {
-            if (!m_widgets.contains(widget))
-                m_widgets.append(widget);
+            if (!m_widgetsToRepaint.contains(widget))
+                m_widgetsToRepaint.append(widget);
             if (!m_timer.isActive())
                 m_timer.start();
         }
-        return m_angle;
+        return m_angleDegrees;
     }
 
 private:
-    void tick()
+    void advanceRotation()
     {
-        if (m_widgets.isEmpty()) {
+        if (m_widgetsToRepaint.isEmpty()) {
             m_timer.stop();
             return;
         }
-        m_angle = (m_angle + 30) % 360;
-        const QList<QPointer<QWidget>> widgets = std::exchange(m_widgets, {});
-        for (const QPointer<QWidget> &widget : widgets) {
+        m_angleDegrees = (m_angleDegrees + 30) % 360;
+        const QList<QPointer<QWidget>> widgetsToRepaint = std::exchange(m_widgetsToRepaint, {});
+        for (const QPointer<QWidget> &widget : widgetsToRepaint) {
             if (widget != nullptr)
                 widget->update();
         }
     }
 
     QTimer m_timer;
-    QList<QPointer<QWidget>> m_widgets;
-    int m_angle = 0;
+    QList<QPointer<QWidget>> m_widgetsToRepaint;
+    int m_angleDegrees = 0;
 };
 
 /// Paints the icon `name`. The "running" icon is rotated, and `widget` is repainted to animate it.
@@ -88,22 +88,22 @@ void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconNam
     paintIconOrSpinner(painter, rect, iconName, view.viewport(), QIcon::Normal);
 }
 
-StateIcon::StateIcon(QString name, QWidget *parent) : QWidget(parent), m_name(std::move(name))
+StateIcon::StateIcon(QString name, QWidget *parent) : QWidget(parent), m_iconName(std::move(name))
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
 }
 
 void StateIcon::setIcon(const QString &name)
 {
-    if (name == m_name)
+    if (name == m_iconName)
         return;
-    m_name = name;
+    m_iconName = name;
     update();
 }
 
 void StateIcon::setIconSize(int size)
 {
-    m_size = size;
+    m_iconSize = size;
     updateGeometry();
     update();
 }
@@ -116,20 +116,20 @@ void StateIcon::setAlignedToFirstLine(bool on)
 
 QSize StateIcon::sizeHint() const
 {
-    const int size = m_size > 0 ? m_size : style()->pixelMetric(QStyle::PM_SmallIconSize);
-    const int topGap =
+    const int size = m_iconSize > 0 ? m_iconSize : style()->pixelMetric(QStyle::PM_SmallIconSize);
+    const int topMargin =
         m_isAlignedToFirstLine ? std::max(0, (Grid(this).lines() - size + 1) / 2) : 0;
-    return {size, size + topGap};
+    return {size, size + topMargin};
 }
 
 void StateIcon::paintEvent(QPaintEvent * /*event*/)
 {
-    if (m_name.isEmpty())
+    if (m_iconName.isEmpty())
         return;
     QPainter painter(this);
     const QSize size = sizeHint();
     const int iconSize = size.width();
-    paintIconOrSpinner(painter, {0, size.height() - iconSize, iconSize, iconSize}, m_name, this,
+    paintIconOrSpinner(painter, {0, size.height() - iconSize, iconSize, iconSize}, m_iconName, this,
                        isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }
 

@@ -16,11 +16,11 @@ public:
     explicit StateIcon(QString name = {}, QWidget *parent = nullptr);
 
     void setIcon(const QString &name);
-    const QString &iconName() const { return m_name; }
+    const QString &iconName() const { return m_iconName; }
     /// Sets the icon size in pixels. The default is the style's small icon size, usually 16.
     void setIconSize(int size);
-    /// Sets whether a top margin centres the icon on the first line of adjacent text. On by
-    /// default.
+    /// Sets whether the icon is moved down to line up with the first line of the text beside it.
+    /// The default is true.
     void setAlignedToFirstLine(bool on);
 
     QSize sizeHint() const override;
@@ -30,8 +30,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    QString m_name;
-    int m_size = 0;
+    QString m_iconName;
+    int m_iconSize = 0;
     bool m_isAlignedToFirstLine = true;
 };
 

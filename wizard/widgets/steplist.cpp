@@ -17,8 +17,8 @@ namespace das {
 namespace {
 
 /// The rectangles of the parts of a step's row, before mirroring for right-to-left layouts.
-struct StepGeometry {
-    explicit StepGeometry(const QRect &row)
+struct StepRowGeometry {
+    explicit StepRowGeometry(const QRect &row)
     {
         const Grid grid(QApplication::font());
         highlight = row.adjusted(grid.lines(1.0 / 3), 0, -grid.lines(1.0 / 3), 0);
@@ -46,7 +46,7 @@ void paintHeading(QPainter *painter, const QStyleOptionViewItem &option, const Q
 {
     const Grid grid(QApplication::font());
     painter->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-    painter->setPen(secondaryText(option.palette, QPalette::Base));
+    painter->setPen(secondaryTextColour(option.palette, QPalette::Base));
     const QRect line = option.rect.adjusted(grid.lines(3.0 / 4), 0, 0, -grid.lines(1.0 / 6));
     painter->drawText(QStyle::visualRect(option.direction, option.rect, line),
                       static_cast<int>(Qt::AlignBottom |
@@ -89,21 +89,22 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->restore();
         return;
     }
-    const StepGeometry geometry(option.rect);
+    const StepRowGeometry geometry(option.rect);
     const auto toVisualRect = [&option](const QRect &rect) {
         return QStyle::visualRect(option.direction, option.rect, rect);
     };
-    const bool isCurrent = index.data(StepModel::CurrentRole).toBool();
+    const bool isCurrentStep = index.data(StepModel::CurrentRole).toBool();
     const bool isEnabled = index.flags().testFlag(Qt::ItemIsEnabled);
     const bool isFocusedRow = option.state.testFlag(QStyle::State_HasFocus);
     const qreal radius = Grid(QApplication::font()).lines(1.0 / 6);
     painter->setPen(Qt::NoPen);
-    if (isCurrent || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
-        painter->setBrush(isCurrent ? selectionTint(option.palette) : hoverTint(option.palette));
+    if (isCurrentStep || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
+        painter->setBrush(isCurrentStep ? selectionTint(option.palette)
+                                        : hoverTint(option.palette));
         painter->drawRoundedRect(geometry.highlight, radius, radius);
     }
     const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
-    if (isCurrent)
+    if (isCurrentStep)
         painter->fillRect(toVisualRect(geometry.currentStepMarker), accent);
     if (isFocusedRow && option.widget != nullptr && option.widget->hasFocus()) {
         painter->setPen(QPen(accent, 2));
@@ -113,25 +114,26 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const auto state = index.data(StepModel::StateRole).value<StepState>();
     const QString summary = index.data(StepModel::SummaryRole).toString();
     // Centre the icon and the title vertically if there is no summary.
-    const int titleOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
+    const int titleVerticalOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
     if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(*painter, toVisualRect(geometry.icon.translated(0, titleOffset)),
+        paintStateIcon(*painter, toVisualRect(geometry.icon.translated(0, titleVerticalOffset)),
                        stepIconName(state), *view);
     const auto alignment = static_cast<int>(
         QStyle::visualAlignment(option.direction, Qt::AlignLeft | Qt::AlignVCenter));
-    const auto drawLine = [&](const QRect &rect, const QFont &font, const QColor &colour,
-                              const QString &text) {
+    const auto drawTextLine = [&](const QRect &rect, const QFont &font, const QColor &colour,
+                                  const QString &text) {
         painter->setFont(font);
         painter->setPen(colour);
         painter->drawText(toVisualRect(rect), alignment,
                           withBidiIsolates(shortenedToFit(text, font, rect.width())));
     };
     const QColor textColour = option.palette.color(QPalette::Active, QPalette::Text);
-    const QColor secondaryColour = secondaryText(option.palette, QPalette::Base);
-    drawLine(geometry.title.translated(0, titleOffset),
-             scaledFont(QApplication::font(), 1, isCurrent ? QFont::DemiBold : QFont::Normal),
-             isEnabled || isCurrent ? textColour : secondaryColour, title);
-    drawLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondaryColour, summary);
+    const QColor secondaryColour = secondaryTextColour(option.palette, QPalette::Base);
+    drawTextLine(
+        geometry.title.translated(0, titleVerticalOffset),
+        scaledFont(QApplication::font(), 1, isCurrentStep ? QFont::DemiBold : QFont::Normal),
+        isEnabled || isCurrentStep ? textColour : secondaryColour, title);
+    drawTextLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondaryColour, summary);
     painter->restore();
 }
 

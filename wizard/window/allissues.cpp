@@ -46,7 +46,7 @@ void AllIssues::toggle(QWidget *anchor)
             rows.append(toIssueRow(issue));
     }
     m_issuesView->setRows(rows);
-    m_issuesView->selectFirst();
+    m_issuesView->selectFirstIssue();
     openAt(anchor, Grid(this).chars(kIssuesPopoverWidthChars));
     m_anchor = anchor;
     qApp->installEventFilter(this);

@@ -282,7 +282,7 @@ void SetupWizard::refresh()
 void SetupWizard::refreshSteps()
 {
     m_stepModel->setSteps(m_pages->steps());
-    m_sidePanel->setCounts(countIssues(m_session.issues()));
+    m_sidePanel->setIssueCounts(countIssues(m_session.issues()));
     // Start keyboard navigation in the step list at the current step.
     if (!m_sidePanel->stepList()->hasFocus())
         m_sidePanel->stepList()->setCurrentIndex(m_stepModel->indexOfStep(currentStepId()));

@@ -40,7 +40,7 @@ void flattenSeparator(const QLayout &mainLayout)
         if (separator == nullptr || separator->maximumHeight() != kSeparatorHeight)
             continue;
         QPalette palette = QApplication::palette();
-        const QColor line = hairline(palette);
+        const QColor line = hairlineColour(palette);
         const QColor window = palette.color(QPalette::Active, QPalette::Window);
         for (const QPalette::ColorGroup group : {QPalette::Active, QPalette::Inactive}) {
             palette.setColor(group, QPalette::Mid, line);

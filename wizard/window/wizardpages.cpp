@@ -71,7 +71,7 @@ int WizardPages::pageIdForSetting(const QString &settingPath)
 {
     const QList<PlanPage *> pages = all();
     const auto page = std::ranges::find_if(pages, [&settingPath](const PlanPage *candidate) {
-        return matchesAnyKeyPrefix(settingPath, candidate->keyPrefixes());
+        return matchesAnyKeyPrefix(settingPath, candidate->settingPathPrefixes());
     });
     return page == pages.end() ? -1 : static_cast<int>(std::distance(pages.begin(), page));
 }
