@@ -33,7 +33,7 @@ int main(int argc, char *argv[])
     configureMallocToKeepMemory();
     const QCoreApplication application(argc, argv);
     std::signal(SIGPIPE, SIG_IGN); // A closed pipe is then reported as an ordinary write error.
-    das::useLanguage(das::languageFor(QLocale::system().uiLanguages()));
+    das::useLanguage(das::bestSupportedLanguage(QLocale::system().uiLanguages()));
     // A locked keyring prompts the user, so wait longer if a user is likely to be at the terminal.
     das::DesktopKeyring keyring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
     const das::Secrets environment = das::secretsFromEnvironment();

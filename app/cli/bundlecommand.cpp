@@ -17,15 +17,15 @@ namespace {
 Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
                              const Interruption &interruption, const CommandContext &context)
 {
-    const QList<JarSurvey> jarsOnThisComputer = surveyJars({}).discovered;
+    const QList<JarInfo> jarsOnThisComputer = scanForJars({}).discoveredJars;
     for (const JarSource &jar : missingJars(plan, packs)) {
         // Skip a jar that an earlier download, such as WSO2's SVNKit bundle, already provides.
-        if (!namesOf(missingJars(plan, packs)).contains(jar.name))
+        if (!jarFileNames(missingJars(plan, packs)).contains(jar.name))
             continue;
         Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
-        const JarSource manualDownload = manualDownloadFor(jar);
+        const JarSource manualDownload = jarForManualDownload(jar);
         const auto manuallyDownloadedJar =
-            std::ranges::find(jarsOnThisComputer, QString(manualDownload.name), &JarSurvey::name);
+            std::ranges::find(jarsOnThisComputer, QString(manualDownload.name), &JarInfo::name);
         if (!path && manualDownload.artifact.isEmpty() &&
             manuallyDownloadedJar != jarsOnThisComputer.end())
             path = manuallyDownloadedJar->path;
@@ -34,7 +34,7 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
                             .arg(Error{path.error().message, manualDownload.name}.text(),
                                  manualDownload.page));
         context.message(*path);
-        useJar(plan, *path);
+        addJarToPlan(plan, *path);
     }
     // Validate the plan again and print its database warnings. Some of them depend on the JDBC
     // drivers, so `das-setup check` could not report them before the drivers were downloaded.

@@ -16,12 +16,13 @@ void runCheck(CommandContext &context)
     const QString &packPath = work->source;
     JarSearchPaths jarSearchPaths{{}, packPath, {}};
     for (const NodePlan &node : work->plan.nodes)
-        jarSearchPaths.homes.append(node.filesPath());
-    for (const QString &jar : jarsOf(work->plan))
+        jarSearchPaths.installationFolders.append(node.filesPath());
+    for (const QString &jar : jarPathsOf(work->plan))
         jarSearchPaths.inPlan.insert(jar, jar);
-    const PackSurveys packs{surveyPackAt(packPath, work->plan.product),
-                            surveyHomes(jarSearchPaths.homes, work->plan.product),
-                            surveyJars(jarSearchPaths)};
+    const PackSurveys packs{
+        surveyPackAt(packPath, work->plan.product),
+        surveyInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),
+        scanForJars(jarSearchPaths)};
     const QList<Issue> issues = validate(work->plan, work->profile, packs);
     for (const Issue &issue : issues)
         context.printListItem(formatIssue(issue), issueToJson(issue));

@@ -142,7 +142,7 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         std::ostringstream errorOutput;
         const int parserExitCode = rootParser.exit(parseError, context.streams.out, errorOutput);
         context.streams.err
-            << sanitizedLines(QString::fromStdString(errorOutput.str())).toStdString();
+            << terminalSafeText(QString::fromStdString(errorOutput.str())).toStdString();
         context.exitCode = parserExitCode == 0 ? ExitDone : ExitUsage;
         return;
     }

@@ -31,12 +31,12 @@ void CommandContext::message(const QString &line) const
 
 void CommandContext::printText(const QString &lines) const
 {
-    streams.out << sanitizedLines(lines).toStdString();
+    streams.out << terminalSafeText(lines).toStdString();
 }
 
 void CommandContext::printJson(const QByteArray &json) const
 {
-    streams.out << sanitizedJson(json).toStdString();
+    streams.out << terminalSafeJson(json).toStdString();
 }
 
 void CommandContext::printListItem(const QString &line, const QJsonObject &object)
@@ -176,7 +176,7 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &nodeSources, cons
                                        CommandContext &context)
 {
     PackSurveys packs;
-    PackReads packReadCache;
+    CachingPack packReadCache;
     PackSurvey packSurvey;
     for (const auto &[node, path] : nodeSources) {
         const bool isProductPack = path == work.source && path != node.filesPath();
@@ -199,7 +199,7 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &nodeSources, cons
     // come from the product pack.
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::Keep && path == work.source)
-            packs.homes.insert(surveyHomes({node.home}, work.plan.product));
+            packs.homes.insert(surveyInstallationFolders({node.home}, work.plan.product));
     }
     return packs;
 }

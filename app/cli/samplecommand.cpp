@@ -54,10 +54,10 @@ void runSample(CommandContext &context)
     const ClusterPlan plan = samplePlan(*pattern, productId);
     if (context.text(u"--out"_s).isEmpty())
         return context.printJson(planToJson(plan));
-    if (productId != kSamplePackProduct)
+    if (productId != kSamplePackProductId)
         return context.stop(ExitUsage,
                             {Text::tr("--out: the sample pack is always %1; remove --product")
-                                 .arg(kSamplePackProduct)});
+                                 .arg(kSamplePackProductId)});
     writeSample(plan, context.text(u"--out"_s), context);
 }
 

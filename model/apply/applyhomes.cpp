@@ -96,9 +96,9 @@ Result<> saveFile(BackupSet &set, const PendingFile &file)
             isNew ? Result<>() : copyFile(*target, set.savedCopyPath(saved));
         !copyResult || saved.after.isEmpty())
         return copyResult;
-    return writeFileLike(isNew ? ownerReferenceFile(set.home) : *target,
-                         modeKeepingGroupRead(*target, file.mode), set.writtenCopyPath(saved),
-                         qUncompress(file.compressedContent));
+    return createFileWithOwnerOf(isNew ? ownerReferenceFile(set.home) : *target,
+                                 modeKeepingGroupRead(*target, file.mode),
+                                 set.writtenCopyPath(saved), qUncompress(file.compressedContent));
 }
 
 } // namespace

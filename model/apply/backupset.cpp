@@ -196,8 +196,8 @@ Result<> closeSets(const QList<BackupSet> &sets)
 
 Result<> writeMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text)
 {
-    return writeFileLike(ownerReferenceFile(set.home), kPrivateMode, set.folder() + u'/' + name,
-                         text);
+    return createFileWithOwnerOf(ownerReferenceFile(set.home), kPrivateMode,
+                                 set.folder() + u'/' + name, text);
 }
 
 Result<> replaceMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text)

@@ -101,8 +101,8 @@ Result<HomeLock> HomeLock::take(const QString &home)
     const QString ownLockFileName = lockEntryName(::getpid());
     Result<> lockResult = makeFolders(lock, home, kPrivateFolderMode);
     if (lockResult)
-        lockResult =
-            writeFileLike(ownerReferenceFile(home), 0600, lock + u'/' + ownLockFileName, {});
+        lockResult = createFileWithOwnerOf(ownerReferenceFile(home), 0600,
+                                           lock + u'/' + ownLockFileName, {});
     if (lockResult)
         lockResult = checkOwner(home, lock + u'/' + ownLockFileName);
     if (!lockResult) {

@@ -117,7 +117,7 @@ public:
         if (const auto cached = m_documents.constFind(path); cached != m_documents.cend())
             return cached->get();
         std::shared_ptr<pugi::xml_document> document;
-        if (isPathBelow(path)) {
+        if (isSafeRelativePath(path)) {
             const Result<std::optional<QByteArray>> bytes =
                 contentsAfterChanges(m_pack, m_changes, path);
             if (!bytes)

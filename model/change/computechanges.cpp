@@ -235,7 +235,7 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
     const bool keepsMemberDiscovery = m_plan.cluster.membership == Membership::Keep;
     if ((keepsMemberDiscovery || !node.templateNodeId.isEmpty()) &&
         PackFiles(m_pack, m_profile).editedFiles().isEmpty() &&
-        (!node.templateNodeId.isEmpty() || isConfigured(node.home, m_profile)))
+        (!node.templateNodeId.isEmpty() || hasEditedSettings(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return applyEdits(node).map([&](NodeChanges changes) {
         if (keepsMemberDiscovery && !m_names->hasMemberDiscovery)

@@ -54,7 +54,7 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
-    PackReads m_pack;
+    CachingPack m_pack;
     /// The datasource names and other existing settings that were read from the current pack.
     std::optional<HomeNames> m_names;
     std::optional<NodeFactsBuilder> m_facts;

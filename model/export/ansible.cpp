@@ -156,7 +156,7 @@ public:
 private:
     void add(const QString &name, const QByteArray &bytes)
     {
-        m_stage.add(name, bytes, kPublicFile);
+        m_stage.add(name, bytes, kPublicFileMode);
     }
 
     /// A file that is the user's once it is there.
@@ -175,8 +175,8 @@ private:
         add(u"bundles/snapshot.sh"_s, snapshotScript({m_profile}));
         const QString all = u"group_vars/all/"_s;
         add(all + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
-        addOnce(all + kSettings, resource(kSettings), kPublicFile);
-        addOnce(all + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFile);
+        addOnce(all + kSettings, resource(kSettings), kPublicFileMode);
+        addOnce(all + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFileMode);
     }
 
     /// Where each node is.
@@ -209,7 +209,7 @@ private:
         for (const FileChange &file : changes.files)
             diff += m_diffs.diffFor(node.id, file).unified;
         // A pack that was configured before brings passwords of its own along.
-        m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFile);
+        m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
         add(u"bundles/"_s + host + u".service.sh"_s,
             serviceScript(m_profile, node, changes.flagsInLauncher));

@@ -75,7 +75,7 @@ public:
         if (!zip)
             return tl::unexpected(zip.error());
         m_last = std::move(*zip);
-        return writeFile(path, m_last.bytes, kPrivateFile);
+        return writeFile(path, m_last.bytes, kPrivateFileMode);
     }
 
 private:
@@ -166,7 +166,7 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     if (const Result<> same = pack ? checkUnchanged(*pack, remaining.read) : Result<>(); !same)
         return tl::unexpected(same.error());
     for (const BundleFile &file : clusterFolder(*work.profile, work.plan, remaining.changes))
-        stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFile);
+        stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
     stage.setAside({}, u"*.zip"_s); // of nodes that the plan has no more
     stage.setAside(kClusterFolder + u'/', kDatabasesFiles);
     return stage.place().map([&](const QStringList &placed) {

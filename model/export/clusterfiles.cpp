@@ -105,7 +105,7 @@ QByteArray drawing(const ProductProfile &profile, const ClusterPlan &plan,
 QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &written,
                                 const QList<NodeChanges> &changes)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     const ClusterPlan plan = withConnectionsForUrls(written);
     const TopologyState state = topologyState(plan, validate(written, &profile));
     QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};

@@ -185,7 +185,7 @@ int connectionPools(const ProductProfile *profile, const ClusterPlan &plan)
 
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     const ClusterPlan all = withConnectionsForUrls(plan);
     QStringList parts;
     for (const DatabaseConnection &connection : all.connections) {

@@ -128,7 +128,7 @@ NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
 QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &changes,
                                   const std::optional<QString> &topFolder)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     QList<BundleFile> files;
     // Unzipped into the home, files without their secrets would ruin it.
     const QString folder = changes.unchanged ? u"das-setup/files/"_s : QString();

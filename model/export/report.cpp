@@ -144,7 +144,7 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const
 
 QString writtenTable(const ClusterPlan &plan)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     QMap<QString, QStringList> rows; // by time
     for (const NodePlan &node : plan.nodes) {
         if (node.home.isEmpty() || !QFileInfo(node.home).isDir())
@@ -165,7 +165,7 @@ QString writtenTable(const ClusterPlan &plan)
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
                          const ReportNotes &notes)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     const QString drawing =
         QString::fromUtf8(topologyFigure(layoutTopology(plan, profile, notes.state)));
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;

@@ -410,7 +410,7 @@ QString renewCertificate(const ProductProfile &profile, const ClusterPlan &plan)
 QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
                 const QList<NodeChanges> &changes)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     const QList<RunbookStep> steps = runbookSteps(profile, plan, changes);
     return nodesTable(profile, plan) + prerequisites(profile, plan) +
            databases(profile, plan, steps) + configuration(plan, steps) +
@@ -420,7 +420,7 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
 
 QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const EnglishTexts english;
+    const EnglishTextScope english;
     const QList<RunbookStep> steps = clientSteps(profile, plan) + balancerSteps(profile, plan);
     return steps.isEmpty()
                ? QString()

@@ -11,7 +11,7 @@ namespace das {
 
 Result<QString> writeSamplePack(const QString &folder)
 {
-    const QString topFolder = kSamplePackProduct + u"-sample"_s;
+    const QString topFolder = kSamplePackProductId + u"-sample"_s;
     QList<BundleFile> files;
     const std::unique_ptr<PackSource> pack = samplePack();
     for (const QString &path : samplePackFiles()) {
@@ -26,7 +26,7 @@ Result<QString> writeSamplePack(const QString &folder)
     if (!QDir().mkpath(folder))
         return fail(Text::tr("cannot be created"), folder);
     const QString path = folder + u'/' + topFolder + u".zip"_s;
-    return writeFile(path, zip->bytes, kPublicFile).map([&path] { return path; });
+    return writeFile(path, zip->bytes, kPublicFileMode).map([&path] { return path; });
 }
 
 } // namespace das

@@ -284,7 +284,7 @@ QStringList StagedFolder::subfolders() const
 Result<QStringList> StagedFolder::place()
 {
     if (m_state)
-        m_state = writeFile(newPath(kRecord), m_record + m_others, kPublicFile);
+        m_state = writeFile(newPath(kRecord), m_record + m_others, kPublicFileMode);
     if (!m_state)
         return tl::unexpected(m_state.error());
     if (const Result<> free = checkPlaces(); !free)

@@ -75,7 +75,7 @@ Result<> checkEntries(const WholePack &pack, const CancelCheck &isCancelled)
     Result<> checked = checkZip(pack.zip, isCancelled);
     if (checked && !isCancelled() &&
         cache.mkpath(u"."_s)) // without it, the pack is only checked again
-        static_cast<void>(writeFile(known, stamp, kPublicFile));
+        static_cast<void>(writeFile(known, stamp, kPublicFileMode));
     return checked;
 }
 

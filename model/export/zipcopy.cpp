@@ -121,7 +121,7 @@ Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> 
     if (!opened)
         return tl::unexpected(opened.error());
     zip_t *archive = opened->get();
-    const Result<ZipIndex> index = indexOf(archive, original.fileName());
+    const Result<ZipIndex> index = buildZipIndex(archive, original.fileName());
     if (!index)
         return tl::unexpected(index.error());
     for (const BundleFile &file : files) {
@@ -142,8 +142,8 @@ Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> 
     case ZIP_ER_CANCELLED:
         return fail(Text::tr("stopped; nothing was changed"));
     case ZIP_ER_WRITE:
-        return systemFailure(Text::tr("cannot be written"), copy.fileName(),
-                             zip_error_code_system(error));
+        return systemCallError(Text::tr("cannot be written"), copy.fileName(),
+                               zip_error_code_system(error));
     case ZIP_ER_READ:
     case ZIP_ER_EOF:
         return fail(Text::tr("cannot be read: %1").arg(zipErrorText(error)), original.fileName());
@@ -159,7 +159,7 @@ Result<QString> topFolderOf(const QString &zip)
     const Result<ZipArchive> archive = openZip(zip);
     if (!archive)
         return tl::unexpected(archive.error());
-    return indexOf(archive->get(), zip).map([](const ZipIndex &index) {
+    return buildZipIndex(archive->get(), zip).map([](const ZipIndex &index) {
         return index.root.chopped(index.root.isEmpty() ? 0 : 1);
     });
 }
@@ -194,7 +194,8 @@ Result<> copyZip(const QString &zip, const QList<BundleFile> &files, const QStri
     if (!original.open(QIODevice::ReadOnly))
         return fail(Text::tr("cannot be read: %1").arg(original.errorString()), zip);
     QFile copy(path);
-    if (!copy.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered, kPrivateFile))
+    if (!copy.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
+                   kPrivateFileMode))
         return fail(Text::tr("cannot be written: %1").arg(copy.errorString()), path);
     Result<> written = writeChangedCopy(original, copy, files, isCancelled);
     if (!written)

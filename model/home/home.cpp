@@ -29,7 +29,7 @@ void readDatasources(PackFiles &files, Home &home)
             const auto value = [&element](QStringView name) {
                 return element.value(u"/definition/configuration/"_s.append(name));
             };
-            const HomeValue password = value(u"password");
+            const ConfigValue password = value(u"password");
             const DatasourceInfo name{element.value(u"/name"_s).text,
                                       element.value(u"/jndiConfig/name"_s).text,
                                       value(u"url").text,
@@ -47,8 +47,9 @@ void readDatasources(PackFiles &files, Home &home)
 /// Resolves a reference by name within registry.xml, for example from a mount to its
 /// remoteInstance. Finds the top-level `element` whose value at `keyPath` equals `name`, and
 /// returns that element's value at `valuePath`. Returns a missing value if no element matches.
-HomeValue resolveRegistryReference(PackFiles &files, const HomeValue &name, const QString &element,
-                                   const QString &keyPath, const QString &valuePath)
+ConfigValue resolveRegistryReference(PackFiles &files, const ConfigValue &name,
+                                     const QString &element, const QString &keyPath,
+                                     const QString &valuePath)
 {
     for (const PackElement &candidate :
          files.xml(u"registry.xml"_s).all(u"/wso2registry/"_s + element)) {
@@ -59,7 +60,7 @@ HomeValue resolveRegistryReference(PackFiles &files, const HomeValue &name, cons
 }
 
 /// Returns the JNDI name of the datasource that the named dbConfig of registry.xml uses.
-HomeValue dataSourceOf(PackFiles &files, const HomeValue &dbConfig)
+ConfigValue dataSourceOf(PackFiles &files, const ConfigValue &dbConfig)
 {
     return resolveRegistryReference(files, dbConfig, u"dbConfig"_s, u"@name"_s, u"/dataSource"_s);
 }
@@ -67,12 +68,12 @@ HomeValue dataSourceOf(PackFiles &files, const HomeValue &dbConfig)
 void readMounts(PackFiles &files, Home &home)
 {
     for (const PackElement &element : files.xml(u"registry.xml"_s).all(u"/wso2registry/mount"_s)) {
-        const HomeValue id = element.value(u"/instanceId"_s);
-        const HomeValue cacheId =
+        const ConfigValue id = element.value(u"/instanceId"_s);
+        const ConfigValue cacheId =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/cacheId"_s);
-        const HomeValue config =
+        const ConfigValue config =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/dbConfig"_s);
-        const HomeValue jndiName = dataSourceOf(files, config);
+        const ConfigValue jndiName = dataSourceOf(files, config);
         const DataSource *source = home.findSource(&DatasourceInfo::jndiName, jndiName.text);
         home.mounts.append(
             {element.value(u"@path"_s), id, cacheId, config, jndiName,
@@ -95,8 +96,8 @@ void readRecordStores(PackFiles &files, const ProductTraits &traits, Home &home)
 
 void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, Home &home)
 {
-    const HomeValue localDbConfig = files.value(u"registry.own"_s);
-    const HomeValue localRegistrySource = dataSourceOf(files, localDbConfig);
+    const ConfigValue localDbConfig = files.value(u"registry.own"_s);
+    const ConfigValue localRegistrySource = dataSourceOf(files, localDbConfig);
     home.references = {
         {kLocalKey, localRegistrySource.exists ? localRegistrySource : localDbConfig},
         {u"users"_s, files.value(u"users.dataSource"_s)},
@@ -106,7 +107,7 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
         if (mount.dataSource.exists && !home.references.contains(u"registry"_s))
             home.references[u"registry"_s] = mount.dataSource;
     }
-    if (const HomeValue config = home.mountAt(kConfigMount).dataSource;
+    if (const ConfigValue config = home.mountAt(kConfigMount).dataSource;
         config.exists && config.text != home.references.value(u"registry"_s).text)
         home.references[u"configRegistry"_s] = config;
     if (recordStoreKind(files.value(u"store.events.hbase"_s).text) == "database"_L1)
@@ -283,7 +284,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     recordDatasourceNames(home);
     recordRegistryNames(home);
     collectRecordStoreNames(home);
-    if (const HomeValue count = files.value(u"tasks.serverCount"_s); count.exists)
+    if (const ConfigValue count = files.value(u"tasks.serverCount"_s); count.exists)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.sparkMaster = u"local"_s;

@@ -15,15 +15,15 @@ struct DataSource : DatasourceInfo {
     /// The datasource's type attribute, such as "RDBMS", "HBASE" or "HDFS".
     QString type;
     Place place;
-    HomeValue urlValue, userValue, driver;
-    HomeValue maxPoolSize; ///< The maximum number of open connections (maxActive).
+    ConfigValue urlValue, userValue, driver;
+    ConfigValue maxPoolSize; ///< The maximum number of open connections (maxActive).
 };
 
 /// A <mount> element of registry.xml, with the chain of references that leads to its database:
 /// remoteInstance, dbConfig and datasource (facts: registry, shared registry). If one reference is
 /// broken, the later values in the chain are missing.
 struct Mount {
-    HomeValue path, instance, cacheId, dbConfig, dataSource;
+    ConfigValue path, instance, cacheId, dbConfig, dataSource;
     /// True if the cacheId has the expected form, which is user@URL of the datasource.
     bool hasExpectedCacheId = false;
 };
@@ -34,12 +34,12 @@ struct Home {
     QList<DataSource> sources; ///< The datasources in the order in which the product reads them.
     /// Maps each database of the plan, such as "users", to the name or JNDI name of the datasource
     /// that the node uses for it. Unused optional databases have no entry.
-    QMap<QString, HomeValue> references;
+    QMap<QString, ConfigValue> references;
     QList<Mount> mounts;
     /// The datasource names of the event and index stores, keyed by store name.
-    QMap<QString, HomeValue> stores;
+    QMap<QString, ConfigValue> stores;
     /// The name of the event processor's first enabled mode, which is the one in effect.
-    HomeValue processorMode;
+    ConfigValue processorMode;
     /// True if the event processor runs as a worker in HA mode (facts: event processing, modes).
     bool isHaWorker = false;
     bool isClustered = false;

@@ -24,7 +24,7 @@ QStringList nodeIdsWithValue(const QString &text, const NodeValues &nodeValues)
 /// Returns true if applying the configuration file edit `op` would change the node's current
 /// `value`. Surrounding whitespace and cluster member lists are ignored, because other steps of the
 /// import check them.
-bool wouldChange(const HomeValue &value, const EditOp &op, const QString &plannedValue)
+bool wouldChange(const ConfigValue &value, const EditOp &op, const QString &plannedValue)
 {
     if (op.verb == EditVerb::Ensure)
         return !value.exists;
@@ -57,7 +57,7 @@ IssueDraft differenceIssue(const EditTemplate &place, const HomeReading &home,
 
 } // namespace
 
-HomeValue majorityOf(const NodeValues &nodeValues)
+ConfigValue majorityOf(const NodeValues &nodeValues)
 {
     QHash<QString, qsizetype> counts;
     for (const NodeValue &nodeValue : nodeValues)
@@ -66,7 +66,7 @@ HomeValue majorityOf(const NodeValues &nodeValues)
         std::ranges::max_element(nodeValues, {}, [&counts](const NodeValue &nodeValue) {
             return counts.value(nodeValue.value.text);
         });
-    return mostFrequent == nodeValues.end() ? HomeValue() : mostFrequent->value;
+    return mostFrequent == nodeValues.end() ? ConfigValue() : mostFrequent->value;
 }
 
 bool isUnanimous(const NodeValues &nodeValues)
@@ -91,7 +91,7 @@ NodeValues ImportState::collectNodeValues(const QString &editId) const
 {
     NodeValues nodeValues;
     for (const HomeReading &home : homes) {
-        HomeValue value = home.valueFor(editId);
+        ConfigValue value = home.valueFor(editId);
         value.text = withoutUrlPassword(value.text);
         if (!home.ignoresSetting(editId))
             nodeValues.append({&home, value});
@@ -99,16 +99,16 @@ NodeValues ImportState::collectNodeValues(const QString &editId) const
     return nodeValues;
 }
 
-HomeValue ImportState::resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
-                                         const QString &settingName, const QString &planKey)
+ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
+                                           const QString &settingName, const QString &planKey)
 {
-    HomeValue majorityValue = majorityOf(nodeValues);
+    ConfigValue majorityValue = majorityOf(nodeValues);
     const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
     const QString majorityNodesText = nodeIds.size() <= 2
                                           ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
                                           : Text::tr("on %1 others").arg(nodeIds.size());
     for (const NodeValue &nodeValue : nodeValues) {
-        const HomeValue &value = nodeValue.value;
+        const ConfigValue &value = nodeValue.value;
         // The same wrong value in several places of one node is reported as a single issue.
         const QStringList mismatchKey{issueId, value.text, majorityValue.text, nodeValue.home->id};
         if (value.text == majorityValue.text ||
@@ -161,7 +161,7 @@ void reportPlannedChanges(ImportState &state)
                                 .forNode(state.plan.nodes[home.nodeIndex]);
         for (const EditTemplate &place : state.profile.settings) {
             const QString &id = place.op.id;
-            const HomeValue value = home.valueFor(id);
+            const ConfigValue value = home.valueFor(id);
             const bool isUnusedClusterSetting = !home.isClustered &&
                                                 id.startsWith("clustering."_L1) &&
                                                 id != "clustering.enable"_L1;

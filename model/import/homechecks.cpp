@@ -13,7 +13,7 @@ namespace {
 /// Spark settings that lack a separator.
 void checkFiles(ImportState &state, const HomeReading &home)
 {
-    for (const QString &path : home.survey.missing)
+    for (const QString &path : home.survey.missingFiles)
         state.addIssue(home, {home.path + u'/' + path, 0},
                        {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
                         Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
@@ -26,8 +26,8 @@ void checkFiles(ImportState &state, const HomeReading &home)
                             Text::tr("The product uses line %1.").arg(usedLine),
                             Text::tr("Remove the other one"), Severity::Warning});
     }
-    for (const HomeValue &key :
-         home.roles.testFlag(Role::Analyzer) ? home.unseparatedSparkKeys : QList<HomeValue>())
+    for (const ConfigValue &key :
+         home.roles.testFlag(Role::Analyzer) ? home.unseparatedSparkKeys : QList<ConfigValue>())
         state.addIssue(home, key.place,
                        {u"import.spark.blank"_s,
                         Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
@@ -49,7 +49,7 @@ void checkFiles(ImportState &state, const HomeReading &home)
 
 /// Reports that the component `referrer` names no datasource, or one that does not exist.
 void reportMissingSource(ImportState &state, const HomeReading &home, const QString &referrer,
-                         const HomeValue &name)
+                         const ConfigValue &name)
 {
     state.addIssue(home, name.place,
                    name.text.isEmpty()
@@ -70,7 +70,7 @@ void checkReferences(ImportState &state, const HomeReading &home)
     if (localSource == nullptr)
         reportMissingSource(state, home, Text::tr("its own registry"), home.references[kLocalKey]);
     for (const SharedDatabase &shared : sharedDatabases()) {
-        const HomeValue name = home.references.value(shared.key);
+        const ConfigValue name = home.references.value(shared.key);
         const DataSource *source = home.sourceFor(shared.key);
         if (source == nullptr && home.references.contains(shared.key))
             reportMissingSource(state, home, Text::tr(shared.nameInMessages), name);
@@ -99,7 +99,7 @@ void checkStores(ImportState &state, const HomeReading &home)
     }
     for (const DataSource &source : home.sources) {
         if (source.type == "HBASE"_L1 &&
-            std::ranges::count(home.stores, source.name, &HomeValue::text) == 0)
+            std::ranges::count(home.stores, source.name, &ConfigValue::text) == 0)
             state.addIssue(
                 home, source.place,
                 {u"import.datasource.unused"_s,
@@ -118,7 +118,7 @@ void checkMount(ImportState &state, const HomeReading &home, const QString &path
             {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
              Text::tr("It does not share that part of the registry."),
              Text::tr("Add the mount; `das-setup diff` shows it")});
-    const HomeValue brokenReference = mount.dbConfig.exists ? mount.dbConfig : mount.instance;
+    const ConfigValue brokenReference = mount.dbConfig.exists ? mount.dbConfig : mount.instance;
     const QString reason = mount.dbConfig.exists
                                ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
                                : Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.");

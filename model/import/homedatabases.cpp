@@ -71,7 +71,7 @@ TextMap datasourceFields(const DataSource &source)
 /// imported.
 bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSource &source)
 {
-    for (const HomeValue &value : {source.urlValue, source.userValue}) {
+    for (const ConfigValue &value : {source.urlValue, source.userValue}) {
         if (!value.alias.isEmpty())
             state.addIssue(
                 home, value.place,
@@ -134,10 +134,10 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &purpose, bool
             embeddedSources.append({&home, {source->name, source->urlValue.place}});
         if (isEmbeddedUrl(source->url) || !checkUrlAndUser(state, home, *source))
             continue;
-        const QMap<QString, HomeValue> fieldsOutsideUrl{{u"user"_s, source->userValue},
-                                                        {u"driverClass"_s, source->driver}};
+        const QMap<QString, ConfigValue> fieldsOutsideUrl{{u"user"_s, source->userValue},
+                                                          {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
-            if (const HomeValue origin = fieldsOutsideUrl.value(key, source->urlValue);
+            if (const ConfigValue origin = fieldsOutsideUrl.value(key, source->urlValue);
                 origin.alias.isEmpty())
                 purpose.nodeValues[key].append({&home, {text, origin.place}});
         }
@@ -161,7 +161,7 @@ void resolveFieldsByMajority(ImportState &state, ImportedDatabase &purpose)
     for (const DatasourceField &field : kDatasourceFields) {
         const NodeValues nodeValues = purpose.nodeValues.value(field.key);
         const QString settingName = Text::tr("%1 of %2").arg(Text::tr(field.label), source);
-        const HomeValue majorityValue =
+        const ConfigValue majorityValue =
             isLocalRegistry
                 ? majorityOf(nodeValues)
                 : state.resolveByMajority(nodeValues, QString::fromLatin1(field.issueId),

@@ -9,7 +9,7 @@ namespace das {
 
 /// An XML element that occurs twice in a configuration file. The product uses only one of them.
 struct RepeatedElement {
-    HomeValue ignored;   ///< The name and position of the occurrence that the product ignores.
+    ConfigValue ignored; ///< The name and position of the occurrence that the product ignores.
     qint64 usedLine = 0; ///< The line of the occurrence that the product uses.
 };
 
@@ -21,9 +21,9 @@ struct HomeReading : Home {
     QString endpoint = {}; ///< The "host:port" under which other members should list the node.
     const Snapshot *snapshot = nullptr;
     /// The values in the configuration files, keyed by setting ID, such as "clustering.port".
-    QHash<QString, HomeValue> values = {};
+    QHash<QString, ConfigValue> values = {};
     /// The keys in Spark's configuration that lack the space between key and value.
-    QList<HomeValue> unseparatedSparkKeys = {};
+    QList<ConfigValue> unseparatedSparkKeys = {};
     QList<RepeatedElement> duplicateElements = {};
     std::optional<Roles> declaredRoles = {};
     Roles roles = {};
@@ -31,7 +31,7 @@ struct HomeReading : Home {
     PackSurvey survey = {};
 
     /// Returns the node's value for the setting with the ID `editId`, such as "clustering.port".
-    HomeValue valueFor(const QString &editId) const { return values.value(editId); }
+    ConfigValue valueFor(const QString &editId) const { return values.value(editId); }
     QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
@@ -41,7 +41,7 @@ struct HomeReading : Home {
 /// The value that one installation folder has for a setting.
 struct NodeValue {
     const HomeReading *home = nullptr;
-    HomeValue value;
+    ConfigValue value;
 };
 using NodeValues = QList<NodeValue>;
 
@@ -81,8 +81,8 @@ struct ImportState : ImportedCluster {
     /// Returns the majority value and adds an issue for each node that has a different one.
     /// `settingName` is a display name such as "the cluster domain". `planKey` is the setting's key
     /// in the plan, or empty if it has none.
-    HomeValue resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
-                                const QString &settingName, const QString &planKey = {});
+    ConfigValue resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
+                                  const QString &settingName, const QString &planKey = {});
     /// Adds rows to the import summary (`settings`): one for each distinct value that the nodes
     /// have for a setting. Skips empty values and `defaultValue`.
     void addToSummary(const QString &settingName, const NodeValues &nodeValues, bool isPlanned,
@@ -90,7 +90,7 @@ struct ImportState : ImportedCluster {
 };
 
 /// Returns the most frequent value, preferring the first on a tie, or an empty value for no input.
-HomeValue majorityOf(const NodeValues &nodeValues);
+ConfigValue majorityOf(const NodeValues &nodeValues);
 /// Returns true if the list is not empty and all nodes in it have the same value.
 bool isUnanimous(const NodeValues &nodeValues);
 /// Returns the issue for a datasource that uses an embedded H2 database. The issue is an error if

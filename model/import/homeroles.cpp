@@ -41,7 +41,7 @@ std::optional<Roles> rolesFromNodeId(const QString &id)
 /// Returns true if the Spark settings, which only analyzers read, differ from the original files.
 bool hasSparkSettings(const HomeReading &home)
 {
-    const HomeValue count = home.valueFor("spark.masterCount"_L1);
+    const ConfigValue count = home.valueFor("spark.masterCount"_L1);
     return home.valueFor("spark.symbolicLink"_L1).exists || (count.exists && count.text != "1"_L1);
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 /// Stores a value in the plan. A value that the plan cannot hold, such as a non-numeric port, is
 /// reported as an issue instead.
-void importValue(ImportState &state, const QString &planKey, const HomeValue &found)
+void importValue(ImportState &state, const QString &planKey, const ConfigValue &found)
 {
     state.places.insert(planKey, found.place);
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
@@ -83,10 +83,10 @@ void importDerivedSettings(ImportState &state)
     const auto majorityValue = [&state](const QString &editId) {
         return majorityOf(state.collectNodeValues(editId));
     };
-    const HomeValue sync = majorityValue(u"sync.enabled"_s);
+    const ConfigValue sync = majorityValue(u"sync.enabled"_s);
     importValue(state, u"deploymentSync/kind"_s,
                 {kSyncWords[sync.text == "true"_L1 ? 0 : 1].word, sync.place});
-    if (const HomeValue store = majorityValue(u"store.events.hbase"_s); store.exists)
+    if (const ConfigValue store = majorityValue(u"store.events.hbase"_s); store.exists)
         importValue(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
     const QString target = majorityValue(u"registry.mount.config.target"_s).text;
     if (target != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())
@@ -110,7 +110,7 @@ void importDatasourceSettings(ImportState &state)
     NodeValues vaultUsage;
     QMap<QString, NodeValues> poolSizesByDatasource;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        HomeValue usesVault{valueToText(false), home.sources.value(0).place};
+        ConfigValue usesVault{valueToText(false), home.sources.value(0).place};
         for (const DataSource &source : home.sources) {
             poolSizesByDatasource[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});

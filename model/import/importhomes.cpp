@@ -58,7 +58,7 @@ void excludeQuorumMember(ImportState &state)
                std::ranges::all_of(home.sources, isEmbeddedUrl, &DataSource::url);
     });
     if (member == state.homes.end() || state.homes.size() < 3 ||
-        !(state.homes[0].survey.hasQuorum || state.homes[1].survey.hasQuorum))
+        !(state.homes[0].survey.isQuorumEnabled || state.homes[1].survey.isQuorumEnabled))
         return;
     state.quorumMember = member->endpoint;
     state.issues.append({u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
@@ -87,14 +87,14 @@ PackSurveys addNodes(ImportState &state)
         home.survey.path = home.path;
         surveys.homes.insert(node.filesPath(), home.survey);
         state.places.insert(home.nodeKey() + u"/home"_s, {home.path});
-        if (home.survey.edited.isEmpty())
+        if (home.survey.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
                             Text::tr("%1 is an original %2").arg(home.id, state.profile.title),
                             Text::tr("It is not configured for a cluster."),
                             Text::tr("Configure it, or do not import it")});
     }
-    state.homes.removeIf([](const HomeReading &home) { return home.survey.edited.isEmpty(); });
+    state.homes.removeIf([](const HomeReading &home) { return home.survey.editedFiles.isEmpty(); });
     return surveys;
 }
 
@@ -164,7 +164,7 @@ tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
         if (!found)
             return tl::unexpected(UnsupportedHome{found.error(), false, {}});
         if (found->profile == nullptr)
-            return unsupportedHomeError({found->reason, path}, found->candidates);
+            return unsupportedHomeError({found->errorMessage, path}, found->candidateProductIds);
         if (!product.isEmpty() && found->profile->id != product)
             return unsupportedHomeError(
                 {Text::tr("is %1, not %2").arg(found->profile->id, product), path});
@@ -196,7 +196,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
             return tl::unexpected(home.error());
         for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())
             home->names.members.insert(*internedTexts.insert(member), line);
-        for (HomeValue &value : home->values)
+        for (ConfigValue &value : home->values)
             value.text = *internedTexts.insert(value.text);
         readDeployedRoles(*home, planCache);
         state.homes.append(*std::move(home));

@@ -27,20 +27,21 @@ Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
 
 Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &isCancelled)
 {
-    const QString program = QStandardPaths::findExecutable(u"mvn"_s);
-    if (program.isEmpty())
+    const QString mavenPath = QStandardPaths::findExecutable(u"mvn"_s);
+    if (mavenPath.isEmpty())
         return fail(Text::tr("Maven is not installed on this computer"), jar.name);
-    const QTemporaryDir folder; // Maven runs in an empty folder so that it finds no pom.xml.
-    if (!folder.isValid())
-        return fail(folder.errorString(), QDir::tempPath());
+    const QTemporaryDir
+        downloadFolder; // Maven runs in an empty folder so that it finds no pom.xml.
+    if (!downloadFolder.isValid())
+        return fail(downloadFolder.errorString(), QDir::tempPath());
     QProcess maven;
-    maven.setWorkingDirectory(folder.path());
+    maven.setWorkingDirectory(downloadFolder.path());
     maven.setProcessChannelMode(QProcess::MergedChannels);
-    maven.start(program, {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.artifact,
-                          u"-DoutputDirectory="_s + folder.path()});
-    waitForEnd(maven, isCancelled);
+    maven.start(mavenPath, {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.artifact,
+                            u"-DoutputDirectory="_s + downloadFolder.path()});
+    waitForExitOrCancel(maven, isCancelled);
     if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
-        return readVerifiedJar(jar, folder.filePath(jar.name));
+        return readVerifiedJar(jar, downloadFolder.filePath(jar.name));
     return fail(Text::tr("Maven failed. To see why, run: %1")
                     .arg(u"mvn dependency:get -Dartifact="_s + jar.artifact),
                 jar.name);
@@ -50,19 +51,20 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
 
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
-    QList<PackSurvey> surveys = packs.homes.values();
-    const auto needsNoProductPack = [&packs](const NodePlan &node) {
+    QList<PackSurvey> surveysOfUsedPacks = packs.homes.values();
+    const auto getsFilesWithoutProductPack = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.filesPath()) || !node.templateNodeId.isEmpty();
     };
-    if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, needsNoProductPack)))
-        surveys.append(*packs.source);
-    const auto isMissingFromAnyPack = [&surveys](const auto &lacksJar) {
-        return surveys.isEmpty() || std::ranges::any_of(surveys, lacksJar);
+    if (packs.source && (surveysOfUsedPacks.isEmpty() ||
+                         !std::ranges::all_of(plan.nodes, getsFilesWithoutProductPack)))
+        surveysOfUsedPacks.append(*packs.source);
+    const auto isMissingFromAnyPack = [&surveysOfUsedPacks](const auto &lacksJar) {
+        return surveysOfUsedPacks.isEmpty() || std::ranges::any_of(surveysOfUsedPacks, lacksJar);
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
         if (isMissingFromAnyPack([&](const PackSurvey &pack) {
-                return !pack.drivers.contains(connection.type->name);
+                return !pack.driverJarByDatabaseType.contains(connection.type->name);
             }))
             jars.append(connection.type->download);
     }
@@ -71,34 +73,35 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
     const QStringList &clientJars = plan.deploymentSync.clientJars;
     for (const JarSource &jar : missingSvnJars(clientJars)) {
         if (isMissingFromAnyPack([&](const PackSurvey &pack) {
-                return namesOf(missingSvnJars(clientJars + pack.libraries)).contains(jar.name);
+                return jarFileNames(missingSvnJars(clientJars + pack.installedJarNames))
+                    .contains(jar.name);
             }))
             jars.append(jar);
     }
     return jars;
 }
 
-JarSource manualDownloadFor(const JarSource &jar)
+JarSource jarForManualDownload(const JarSource &jar)
 {
     return jar.page.isEmpty() ? kSvnKit : jar;
 }
 
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled)
 {
-    QString path = jarFolder() + u'/' + jar.name;
+    QString path = jarDownloadFolder() + u'/' + jar.name;
     if (readVerifiedJar(jar, path))
         return path;
     return downloadWithMaven(jar, isCancelled)
         .and_then([&path](const QByteArray &bytes) {
-            QDir().mkpath(jarFolder());
-            return writeFile(path, bytes, kPublicFile);
+            QDir().mkpath(jarDownloadFolder());
+            return writeFile(path, bytes, kPublicFileMode);
         })
         .map([&path] { return path; });
 }
 
-void useJar(ClusterPlan &plan, const QString &path)
+void addJarToPlan(ClusterPlan &plan, const QString &path)
 {
-    const DatabaseType *type = databaseTypeOfJar(surveyJarName(path).name());
+    const DatabaseType *type = databaseTypeOfJar(identifyJarByFileName(path).name());
     if (type == nullptr)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {

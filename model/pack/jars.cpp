@@ -18,7 +18,7 @@ namespace {
 
 /// Recognizes a kind of jar by its file name or its OSGi bundle name.
 struct JarSignature {
-    QLatin1StringView fileNamePart;
+    QLatin1StringView fileNameSubstring;
     QLatin1StringView bundleNamePrefix; ///< The prefix of the manifest's Bundle-SymbolicName.
     JarKind kind;
 };
@@ -46,31 +46,31 @@ QString manifestValue(const QByteArray &manifest, const char *key)
 }
 
 /// The sort key for jars that were found. The members are compared in order; lower is preferred.
-struct JarRank {
+struct JarSortKey {
     JarKind kind;
-    /// Connector/J 5.1 is preferred: it runs on Java 7, which the oldest products need, and it
-    /// connects to every MySQL server.
+    /// True for MySQL Connector/J versions after 5.1, which are sorted last. Version 5.1 is
+    /// preferred because it runs on Java 7, which the oldest products need.
     bool isNewConnectorJ = false;
-    bool isPlainJar = false; ///< The jar is not an OSGi bundle.
+    bool lacksOsgiManifest = false; ///< The jar is not an OSGi bundle.
 
-    auto operator<=>(const JarRank &) const = default;
+    auto operator<=>(const JarSortKey &) const = default;
 };
 
-JarRank preferenceRank(const JarSurvey &jar)
+JarSortKey jarSortKey(const JarInfo &jar)
 {
     return {.kind = jar.kind,
             .isNewConnectorJ = jar.kind == JarKind::ConnectorJ && !jar.isOldConnectorJ(),
-            .isPlainJar = !jar.isBundle};
+            .lacksOsgiManifest = !jar.isOsgiBundle};
 }
 
 /// Searches the usual folders for JDBC drivers and SVN client libraries, and returns their paths.
 QStringList findLocalJars(const JarSearchPaths &searchPaths)
 {
-    QStringList folders{jarFolder(), u"/usr/share/java"_s,
+    QStringList folders{jarDownloadFolder(), u"/usr/share/java"_s,
                         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation)};
-    if (!searchPaths.source.isEmpty())
-        folders.prepend(QFileInfo(searchPaths.source).absolutePath());
-    for (const QString &home : searchPaths.homes) {
+    if (!searchPaths.productPackPath.isEmpty())
+        folders.prepend(QFileInfo(searchPaths.productPackPath).absolutePath());
+    for (const QString &home : searchPaths.installationFolders) {
         if (home.isEmpty())
             continue;
         for (const char *folder :
@@ -78,26 +78,28 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
             folders.append(home + u'/' + QLatin1StringView(folder));
     }
     QStringList paths;
-    const auto addIfUsable = [&paths](const QString &path) {
-        const JarSurvey jar = surveyJarName(path);
+    const auto addPathIfUsableJar = [&paths](const QString &path) {
+        const JarInfo jar = identifyJarByFileName(path);
         const DatabaseType *type = databaseTypeOfJar(jar.name());
-        // A jar that JarKind does not cover is accepted only in the exact version that DAS Setup
-        // would download, because other versions may need a newer Java.
-        const bool isRecommended = (type != nullptr && jar.name() == type->download.name) ||
-                                   std::ranges::find(kSvnKitMavenJars, jar.name(),
-                                                     &JarSource::name) != kSvnKitMavenJars.end();
-        if ((jar.kind != JarKind::Other || isRecommended) && !paths.contains(path))
+        // Jars of the kind JarKind::Other, such as the PostgreSQL driver, are accepted only in the
+        // version that DAS Setup would download. Other versions may need a newer Java.
+        const bool isDownloadableVersion =
+            (type != nullptr && jar.name() == type->download.name) ||
+            std::ranges::find(kSvnKitMavenJars, jar.name(), &JarSource::name) !=
+                kSvnKitMavenJars.end();
+        if ((jar.kind != JarKind::Other || isDownloadableVersion) && !paths.contains(path))
             paths.append(path);
     };
     for (const QString &folder : std::as_const(folders)) {
         for (const QFileInfo &file : QDir(folder).entryInfoList({u"*.jar"_s}, QDir::Files))
-            addIfUsable(file.absoluteFilePath());
+            addPathIfUsableJar(file.absoluteFilePath());
     }
-    for (const char *group : {"mysql", "com/mysql", "com/trilead"}) {
-        QDirIterator files(QDir::homePath() + u"/.m2/repository/"_s + QLatin1StringView(group),
+    for (const char *mavenGroupPath : {"mysql", "com/mysql", "com/trilead"}) {
+        QDirIterator files(QDir::homePath() + u"/.m2/repository/"_s +
+                               QLatin1StringView(mavenGroupPath),
                            {u"*.jar"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext())
-            addIfUsable(files.next());
+            addPathIfUsableJar(files.next());
     }
     return paths;
 }
@@ -106,23 +108,25 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
 
 QList<JarSource> missingSvnJars(const QStringList &jars)
 {
-    const auto withoutVersion = [](const QString &path) {
+    const auto jarNameWithoutVersion = [](const QString &path) {
         static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
         return path.section(u'/', -1).remove(version);
     };
-    QList<JarSource> missing;
+    QList<JarSource> missingLibraries;
     if (std::ranges::none_of(jars, isSvnKitBundle))
-        missing = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
-    missing.removeIf([&](const JarSource &part) {
-        return std::ranges::find(jars, withoutVersion(part.name), withoutVersion) != jars.end();
+        missingLibraries = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
+    missingLibraries.removeIf([&](const JarSource &svnKitJar) {
+        return std::ranges::find(jars, jarNameWithoutVersion(svnKitJar.name),
+                                 jarNameWithoutVersion) != jars.end();
     });
-    if (std::ranges::none_of(
-            jars, [](const QString &jar) { return surveyJarName(jar).kind == JarKind::Trilead; }))
-        missing.append(kTrilead);
-    return missing;
+    if (std::ranges::none_of(jars, [](const QString &jar) {
+            return identifyJarByFileName(jar).kind == JarKind::Trilead;
+        }))
+        missingLibraries.append(kTrilead);
+    return missingLibraries;
 }
 
-QStringList namesOf(const QList<JarSource> &jars)
+QStringList jarFileNames(const QList<JarSource> &jars)
 {
     QStringList names;
     for (const JarSource &jar : jars)
@@ -130,23 +134,23 @@ QStringList namesOf(const QList<JarSource> &jars)
     return names;
 }
 
-QString jarFolder()
+QString jarDownloadFolder()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
            u"/das-setup/jars"_s;
 }
 
-QString JarSurvey::name() const
+QString JarInfo::name() const
 {
     return path.section(u'/', -1).section(u'\\', -1);
 }
 
-JarSurvey surveyJarName(const QString &path)
+JarInfo identifyJarByFileName(const QString &path)
 {
-    JarSurvey jar{path, JarKind::Other, {}};
+    JarInfo jar{path, JarKind::Other, {}};
     const QString name = jar.name().toLower();
     for (const JarSignature &signature : kJarSignatures) {
-        if (name.contains(signature.fileNamePart))
+        if (name.contains(signature.fileNameSubstring))
             jar.kind = signature.kind;
     }
     static const QRegularExpression version(u"[-_](\\d{1,4}(?:\\.\\d{1,4})+)"_s);
@@ -154,9 +158,9 @@ JarSurvey surveyJarName(const QString &path)
     return jar;
 }
 
-JarSurvey surveyJar(const QString &path)
+JarInfo identifyJar(const QString &path)
 {
-    JarSurvey jar = surveyJarName(path);
+    JarInfo jar = identifyJarByFileName(path);
     if (path.isEmpty())
         return jar;
     const auto manifest = openZipPack(path).and_then([](const std::unique_ptr<PackSource> &pack) {
@@ -164,11 +168,11 @@ JarSurvey surveyJar(const QString &path)
     });
     if (!manifest || !*manifest)
         return jar;
-    jar.wasRead = true;
-    const QString bundle = manifestValue((*manifest)->bytes, "Bundle-SymbolicName");
-    jar.isBundle = !bundle.isEmpty();
+    jar.wasManifestRead = true;
+    const QString symbolicName = manifestValue((*manifest)->bytes, "Bundle-SymbolicName");
+    jar.isOsgiBundle = !symbolicName.isEmpty();
     for (const JarSignature &signature : kJarSignatures) {
-        if (bundle.startsWith(signature.bundleNamePrefix))
+        if (symbolicName.startsWith(signature.bundleNamePrefix))
             jar.kind = signature.kind;
     }
     const auto version =
@@ -178,7 +182,7 @@ JarSurvey surveyJar(const QString &path)
     return jar;
 }
 
-QStringList jarsOf(const ClusterPlan &plan)
+QStringList jarPathsOf(const ClusterPlan &plan)
 {
     QStringList jars = plan.deploymentSync.clientJars;
     for (const DatabaseConnection &connection : plan.connections)
@@ -186,22 +190,22 @@ QStringList jarsOf(const ClusterPlan &plan)
     return jars;
 }
 
-JarSurveys surveyJars(const JarSearchPaths &searchPaths)
+JarInventory scanForJars(const JarSearchPaths &searchPaths)
 {
-    JarSurveys surveys;
+    JarInventory inventory;
     for (auto jar = searchPaths.inPlan.cbegin(); jar != searchPaths.inPlan.cend(); ++jar)
-        surveys.inPlan.insert(jar.key(), surveyJar(*jar));
+        inventory.inPlan.insert(jar.key(), identifyJar(*jar));
     for (const QString &path : findLocalJars(searchPaths)) {
-        const JarSurvey jar = surveyJar(path);
-        if (jar.wasRead)
-            surveys.discovered.append(jar);
+        const JarInfo jar = identifyJar(path);
+        if (jar.wasManifestRead)
+            inventory.discoveredJars.append(jar);
     }
-    std::ranges::stable_sort(surveys.discovered, [](const JarSurvey &left, const JarSurvey &right) {
-        return preferenceRank(left) == preferenceRank(right)
-                   ? right.version < left.version
-                   : preferenceRank(left) < preferenceRank(right);
-    });
-    return surveys;
+    std::ranges::stable_sort(
+        inventory.discoveredJars, [](const JarInfo &left, const JarInfo &right) {
+            return jarSortKey(left) == jarSortKey(right) ? right.version < left.version
+                                                         : jarSortKey(left) < jarSortKey(right);
+        });
+    return inventory;
 }
 
 } // namespace das

@@ -61,18 +61,19 @@ inline constexpr JarSource kTrilead{
 QList<JarSource> missingSvnJars(const QStringList &jars);
 
 /// Returns the file names of `jars`.
-QStringList namesOf(const QList<JarSource> &jars);
+QStringList jarFileNames(const QList<JarSource> &jars);
 
 /// Returns the folder in which the wizard and the command line store downloaded jars.
-QString jarFolder();
+QString jarDownloadFolder();
 
 /// The kind and version of a jar file, as determined from its name and manifest.
-struct JarSurvey {
+struct JarInfo {
     QString path;
     JarKind kind = JarKind::Other;
     QVersionNumber version; ///< Null if the version is unknown.
-    bool wasRead = false;   ///< True if the manifest was read, false if only the name was used.
-    bool isBundle = false;  ///< True if the manifest declares an OSGi bundle.
+    bool wasManifestRead =
+        false;                 ///< True if the manifest was read, false if only the name was used.
+    bool isOsgiBundle = false; ///< True if the manifest declares an OSGi bundle.
 
     QString name() const; ///< Returns the file name without its folder.
     /// Returns whether the jar is MySQL Connector/J 8 or later, which has a different driver class.
@@ -86,37 +87,38 @@ struct JarSurvey {
         return kind == JarKind::ConnectorJ && !version.isNull() && version.majorVersion() < 8;
     }
 
-    bool operator==(const JarSurvey &) const = default;
+    bool operator==(const JarInfo &) const = default;
 };
 
 /// Identifies a jar by its file name only, without opening the file.
-JarSurvey surveyJarName(const QString &path);
+JarInfo identifyJarByFileName(const QString &path);
 
 /// Identifies a jar by its manifest, and falls back to the file name if that cannot be read.
-JarSurvey surveyJar(const QString &path);
+JarInfo identifyJar(const QString &path);
 
 /// The jars that a plan refers to, and other usable jars on this computer.
-struct JarSurveys {
-    QHash<QString, JarSurvey> inPlan; ///< Keyed by the path as written in the plan.
+struct JarInventory {
+    QHash<QString, JarInfo> inPlan; ///< Keyed by the path as written in the plan.
     /// The JDBC drivers and SVN client libraries found on this computer, grouped by kind with the
     /// preferred jar first: Connector/J 5.1 before later versions, and otherwise the newest.
-    QList<JarSurvey> discovered;
+    QList<JarInfo> discoveredJars;
 
-    bool operator==(const JarSurveys &) const = default;
+    bool operator==(const JarInventory &) const = default;
 };
 
 /// Returns the paths of the plan's SVN client libraries and JDBC drivers. A connection without a
 /// driver contributes an empty string.
-QStringList jarsOf(const ClusterPlan &plan);
+QStringList jarPathsOf(const ClusterPlan &plan);
 
-/// The locations in which surveyJars() looks for jars.
+/// The locations in which scanForJars() looks for jars.
 struct JarSearchPaths {
-    /// Maps each jar path in the plan to the resolved path on this computer.
+    /// Maps each jar path as written in the plan, which may be relative to the plan file, to the
+    /// path under which this computer can open the jar.
     QMap<QString, QString> inPlan;
     /// The path of the product pack. The folder that contains it is searched for jars.
-    QString source;
+    QString productPackPath;
     /// The installation folders whose library folders are searched.
-    QStringList homes;
+    QStringList installationFolders;
 
     bool operator==(const JarSearchPaths &) const = default;
 };
@@ -124,6 +126,6 @@ struct JarSearchPaths {
 /// Identifies the plan's jars, and searches for others next to the product pack, in installation
 /// folders, download folders, /usr/share/java and Maven's local repository. It blocks on file
 /// access, so do not call it in the GUI thread.
-JarSurveys surveyJars(const JarSearchPaths &searchPaths);
+JarInventory scanForJars(const JarSearchPaths &searchPaths);
 
 } // namespace das

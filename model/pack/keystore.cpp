@@ -11,29 +11,30 @@ namespace {
 /// Reads big-endian binary data sequentially. Reads past the end return empty data or 0.
 class BinaryReader {
 public:
-    explicit BinaryReader(QByteArrayView bytes) : m_remaining(bytes) {}
+    explicit BinaryReader(QByteArrayView bytes) : m_unreadBytes(bytes) {}
 
-    QByteArrayView take(quint64 size)
+    QByteArrayView readBytes(quint64 size)
     {
-        const QByteArrayView part = size <= quint64(m_remaining.size())
-                                        ? m_remaining.first(qsizetype(size))
-                                        : QByteArrayView();
-        m_remaining =
-            part.isEmpty() && size != 0 ? QByteArrayView() : m_remaining.sliced(part.size());
-        return part;
+        const QByteArrayView requestedBytes = size <= quint64(m_unreadBytes.size())
+                                                  ? m_unreadBytes.first(qsizetype(size))
+                                                  : QByteArrayView();
+        m_unreadBytes = requestedBytes.isEmpty() && size != 0
+                            ? QByteArrayView()
+                            : m_unreadBytes.sliced(requestedBytes.size());
+        return requestedBytes;
     }
 
     template <typename Number>
     Number readNumber()
     {
-        const QByteArrayView bytes = take(sizeof(Number));
+        const QByteArrayView bytes = readBytes(sizeof(Number));
         return bytes.isEmpty() ? Number(0) : qFromBigEndian<Number>(bytes.data());
     }
 
-    bool isAtEnd() const { return m_remaining.isEmpty(); }
+    bool isAtEnd() const { return m_unreadBytes.isEmpty(); }
 
 private:
-    QByteArrayView m_remaining;
+    QByteArrayView m_unreadBytes;
 };
 
 /// An ASN.1 value in DER encoding.
@@ -47,12 +48,12 @@ DerValue readDerValue(BinaryReader &reader)
     const auto tag = reader.readNumber<quint8>();
     quint64 size = reader.readNumber<quint8>();
     if (size > 0x80) { // Long form: the low bits are the number of length bytes.
-        const QByteArrayView bytes = reader.take(size - 0x80);
+        const QByteArrayView bytes = reader.readBytes(size - 0x80);
         size = bytes.isEmpty() ? ~quint64(0) : 0;
         for (const char byte : bytes.first(qMin<qsizetype>(bytes.size(), 4)))
             size = size << 8U | quint8(byte);
     }
-    return {tag, reader.take(size)};
+    return {tag, reader.readBytes(size)};
 }
 
 /// Parses a certificate time such as "170619091307Z". The year has two or four digits
@@ -73,15 +74,15 @@ std::optional<ServerCertificate> readCertificate(QByteArrayView der)
     constexpr quint8 kVersionTag = 0xA0;
     BinaryReader file(der);
     BinaryReader certificate(readDerValue(file).content);
-    BinaryReader fields(readDerValue(certificate).content);
-    if (readDerValue(fields).tag == kVersionTag)
-        readDerValue(fields); // Skip the serial number.
-    readDerValue(fields);     // Skip the signature algorithm.
-    readDerValue(fields);     // Skip the issuer.
-    BinaryReader validity(readDerValue(fields).content);
-    readDerValue(validity); // Skip the start of the validity period.
-    const QDateTime expiryTime = parseDerTime(readDerValue(validity));
-    const QByteArrayView subject = readDerValue(fields).content;
+    BinaryReader certificateFields(readDerValue(certificate).content);
+    if (readDerValue(certificateFields).tag == kVersionTag)
+        readDerValue(certificateFields); // Skip the serial number.
+    readDerValue(certificateFields);     // Skip the signature algorithm.
+    readDerValue(certificateFields);     // Skip the issuer.
+    BinaryReader validityPeriod(readDerValue(certificateFields).content);
+    readDerValue(validityPeriod); // Skip the start of the validity period.
+    const QDateTime expiryTime = parseDerTime(readDerValue(validityPeriod));
+    const QByteArrayView subject = readDerValue(certificateFields).content;
     if (!expiryTime.isValid())
         return std::nullopt;
     return ServerCertificate{expiryTime, subject.contains("WSO2") && subject.contains("localhost")};
@@ -97,24 +98,25 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
     if (reader.readNumber<quint32>() != kJksMagicNumber)
         return std::nullopt;
     const auto version = reader.readNumber<quint32>();
-    const auto readString = [&reader] { return reader.take(reader.readNumber<quint16>()); };
+    const auto readString = [&reader] { return reader.readBytes(reader.readNumber<quint16>()); };
     for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0 && !reader.isAtEnd();
          --entriesLeft) {
-        const bool isKey = reader.readNumber<quint32>() == kPrivateKeyTag;
-        const bool isRequestedKey =
-            isKey && QString::fromUtf8(readString()).compare(alias, Qt::CaseInsensitive) == 0;
-        if (!isKey)
+        const bool isPrivateKeyEntry = reader.readNumber<quint32>() == kPrivateKeyTag;
+        const bool isKeyWithAlias =
+            isPrivateKeyEntry &&
+            QString::fromUtf8(readString()).compare(alias, Qt::CaseInsensitive) == 0;
+        if (!isPrivateKeyEntry)
             readString();
         reader.readNumber<quint64>(); // Skip the creation time.
-        if (isKey)
-            reader.take(reader.readNumber<quint32>());
-        for (quint32 certificatesLeft = isKey ? reader.readNumber<quint32>() : 1;
+        if (isPrivateKeyEntry)
+            reader.readBytes(reader.readNumber<quint32>());
+        for (quint32 certificatesLeft = isPrivateKeyEntry ? reader.readNumber<quint32>() : 1;
              certificatesLeft > 0 && !reader.isAtEnd(); --certificatesLeft) {
             if (version > 1)
                 readString(); // Skip the certificate type.
-            const QByteArrayView certificate = reader.take(reader.readNumber<quint32>());
+            const QByteArrayView certificate = reader.readBytes(reader.readNumber<quint32>());
             // The first certificate of a chain is the server's own, so the rest is not needed.
-            if (isRequestedKey)
+            if (isKeyWithAlias)
                 return readCertificate(certificate);
         }
     }

@@ -25,17 +25,17 @@ Result<PackDocument> readDocument(const PackSource &pack, const QString &path, D
 
 /// Returns the value of the property `key`. If the key is repeated, the last line wins
 /// (facts: files, repeated elements).
-HomeValue findPropertyValue(const PackDocument &document, const QString &key)
+ConfigValue findPropertyValue(const PackDocument &document, const QString &key)
 {
-    HomeValue value{.place = {document.file, 0}};
-    for (const Property &entry : propertiesOf(document.source)) {
-        if (entry.key == key)
-            value = {entry.value, {document.file, document.lines.at(entry.begin)}, true};
+    ConfigValue value{.place = {document.file, 0}};
+    for (const Property &property : propertiesOf(document.source)) {
+        if (property.key == key)
+            value = {property.value, {document.file, document.lines.at(property.begin)}, true};
     }
     return value;
 }
 
-HomeValue findShellScriptValue(const PackDocument &document, const EditOp &op)
+ConfigValue findShellScriptValue(const PackDocument &document, const EditOp &op)
 {
     const qsizetype offset = document.source.text().lastIndexOf(op.location);
     if (offset < 0)
@@ -54,27 +54,27 @@ Place PackElement::place() const
 
 QList<PackElement> PackElement::all(const QString &path) const
 {
-    QList<PackElement> found;
+    QList<PackElement> matches;
     for (const int elementId : document->index.find(parseXmlPath(path).value_or(XmlPath()), id))
-        found.append({document, elementId});
-    return found;
+        matches.append({document, elementId});
+    return matches;
 }
 
-HomeValue PackElement::value(const QString &path) const
+ConfigValue PackElement::value(const QString &path) const
 {
     XmlPath xmlPath =
         path.startsWith(u'@') ? XmlPath{{}, path.mid(1)} : parseXmlPath(path).value_or(XmlPath());
-    QList<int> found = document->index.find(xmlPath, id);
-    if (found.isEmpty()) {
-        while (found.isEmpty() && !xmlPath.steps.isEmpty())
-            found = document->index.find(xmlPath = xmlPath.parent(), id);
-        return {.place = PackElement{document, found.value(0, id)}.place()};
+    QList<int> matches = document->index.find(xmlPath, id);
+    if (matches.isEmpty()) {
+        while (matches.isEmpty() && !xmlPath.steps.isEmpty())
+            matches = document->index.find(xmlPath = xmlPath.parent(), id);
+        return {.place = PackElement{document, matches.value(0, id)}.place()};
     }
     // If an element is repeated, the product uses the last Axis2 parameter or Hadoop property, but
     // the first of any other element (facts: files, repeated elements).
-    const bool usesLastMatch =
+    const bool productReadsLastMatch =
         path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
-    const PackElement match{document, usesLastMatch ? found.last() : found.first()};
+    const PackElement match{document, productReadsLastMatch ? matches.last() : matches.first()};
     const XmlElement &element = document->index.element(match.id);
     for (const XmlAttribute &attribute : element.attributes) {
         if (attribute.name == xmlPath.attribute)
@@ -83,17 +83,18 @@ HomeValue PackElement::value(const QString &path) const
         if (xmlPath.attribute.isEmpty() && attribute.name.endsWith(":secretAlias"_L1))
             return {{}, match.place(), true, attribute.value};
     }
-    return xmlPath.attribute.isEmpty() ? HomeValue{element.text, match.place(), true}
-                                       : HomeValue{.place = match.place()};
+    return xmlPath.attribute.isEmpty() ? ConfigValue{element.text, match.place(), true}
+                                       : ConfigValue{.place = match.place()};
 }
 
-HomeValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
+ConfigValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
 {
     const PackDocument &file = document(setting.path, setting.kind, setting.isOptional);
     const QString location = fillPlaceholders(setting.op.location, facts);
-    HomeValue value = setting.kind == DocumentKind::Xml     ? PackElement{&file}.value(location)
-                      : setting.kind == DocumentKind::Shell ? findShellScriptValue(file, setting.op)
-                                                            : findPropertyValue(file, location);
+    ConfigValue value = setting.kind == DocumentKind::Xml ? PackElement{&file}.value(location)
+                        : setting.kind == DocumentKind::Shell
+                            ? findShellScriptValue(file, setting.op)
+                            : findPropertyValue(file, location);
     if (!value.exists)
         value.text = setting.op.defaultValue.value_or(QString());
     if (setting.isTrimmed)
@@ -101,11 +102,11 @@ HomeValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
     return value;
 }
 
-HomeValue PackFiles::value(const QString &id)
+ConfigValue PackFiles::value(const QString &id)
 {
-    const auto found = std::ranges::find_if(
+    const auto matchingSetting = std::ranges::find_if(
         m_profile.settings, [&id](const EditTemplate &setting) { return setting.op.id == id; });
-    return found == m_profile.settings.end() ? HomeValue() : value(*found);
+    return matchingSetting == m_profile.settings.end() ? ConfigValue() : value(*matchingSetting);
 }
 
 PackElement PackFiles::xml(const QString &file)
@@ -115,12 +116,14 @@ PackElement PackFiles::xml(const QString &file)
 
 const PackDocument &PackFiles::document(const QString &path, DocumentKind kind, bool isOptional)
 {
-    if (const auto cached = m_documents.find(path); cached != m_documents.end())
-        return cached->second;
-    const Result<PackDocument> read = readDocument(m_pack, path, kind);
-    if (!read && !isOptional && !m_error)
-        m_error = read.error();
-    return m_documents[path] = read ? *read : PackDocument{m_pack.describe(path)};
+    if (const auto cacheEntry = m_documentCacheByPath.find(path);
+        cacheEntry != m_documentCacheByPath.end())
+        return cacheEntry->second;
+    const Result<PackDocument> parsedDocument = readDocument(m_pack, path, kind);
+    if (!parsedDocument && !isOptional && !m_firstReadError)
+        m_firstReadError = parsedDocument.error();
+    return m_documentCacheByPath[path] =
+               parsedDocument ? *parsedDocument : PackDocument{m_pack.describe(path)};
 }
 
 QStringList PackFiles::dataSourceFiles() const
@@ -143,13 +146,14 @@ QStringList PackFiles::editedFiles()
     for (const EditTemplate &setting : m_profile.settings) {
         if (!setting.stockValue || paths.contains(setting.path))
             continue;
-        const HomeValue found = value(setting, facts);
-        const QString text = found.text.trimmed();
+        const ConfigValue actualValue = value(setting, facts);
+        const QString text = actualValue.text.trimmed();
         const QString originalValue = fillPlaceholders(*setting.stockValue, facts);
-        const bool isStock = originalValue.endsWith(u'*')
-                                 ? text.startsWith(originalValue.chopped(1))
-                                 : text == originalValue;
-        if (found.exists && (!found.alias.isEmpty() || !(text.isEmpty() || isStock)))
+        const bool isOriginalValue = originalValue.endsWith(u'*')
+                                         ? text.startsWith(originalValue.chopped(1))
+                                         : text == originalValue;
+        if (actualValue.exists &&
+            (!actualValue.alias.isEmpty() || !(text.isEmpty() || isOriginalValue)))
             paths.append(setting.path);
     }
     return paths;

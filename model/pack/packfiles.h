@@ -11,7 +11,7 @@
 namespace das {
 
 /// The value of a setting in a configuration file, as the product would read it.
-struct HomeValue {
+struct ConfigValue {
     QString text = {};
     /// The file and line of the value or, if it is missing, of the place where it is expected.
     Place place = {};
@@ -29,8 +29,8 @@ struct PackDocument {
     LineTable lines{{}};
 };
 
-/// An element of an XML file, or the whole document if `id` is -1. The paths that its functions
-/// take (see xmlpath.h) are relative to the element.
+/// An element of a parsed XML file, or the whole document if `id` is -1. The member functions take
+/// XPath-like paths relative to this element, such as "/datasources/datasource".
 struct PackElement {
     const PackDocument *document = nullptr;
     int id = -1;
@@ -38,7 +38,7 @@ struct PackElement {
     Place place() const;
     QList<PackElement> all(const QString &path) const;
     /// Returns the text or attribute at `path`. "@name" selects an attribute of this element.
-    HomeValue value(const QString &path) const;
+    ConfigValue value(const QString &path) const;
 };
 
 /// Reads settings from a product pack or installation folder by the same rules as the product.
@@ -53,27 +53,28 @@ public:
 
     /// Returns the current value of a setting that the product profile describes. `facts` holds the
     /// template variables that fill the placeholders in the setting's XML path or property key.
-    HomeValue value(const EditTemplate &setting, const Facts &facts = {});
+    ConfigValue value(const EditTemplate &setting, const Facts &facts = {});
     /// Returns the current value of the setting that the product profile calls `id`, such as
     /// "mail.host". Returns an empty value if the ID is unknown.
-    HomeValue value(const QString &id);
+    ConfigValue value(const QString &id);
     /// Returns the XML document `file`, whose path is relative to the configuration folder.
     PackElement xml(const QString &file);
     /// Returns the parsed file at `path`, which is relative to the installation folder.
     const PackDocument &document(const QString &path, DocumentKind kind, bool isOptional = false);
-    /// Returns the *-datasources.xml files as paths for xml(), with master-datasources.xml first
-    /// (facts: files, datasource files).
+    /// Returns the paths of the *-datasources.xml files relative to the configuration folder.
+    /// master-datasources.xml comes first (facts: files, datasource files).
     QStringList dataSourceFiles() const;
-    /// Returns the paths of the files in which a setting differs from its known original value.
+    /// Returns the paths of the configuration files in which a setting no longer has the value that
+    /// WSO2 ships in the product pack.
     QStringList editedFiles();
     /// Returns the error of the first required file that exists but could not be read or parsed.
-    const std::optional<Error> &error() const { return m_error; }
+    const std::optional<Error> &error() const { return m_firstReadError; }
 
 private:
     const PackSource &m_pack;
     const ProductProfile &m_profile;
-    std::map<QString, PackDocument> m_documents;
-    std::optional<Error> m_error;
+    std::map<QString, PackDocument> m_documentCacheByPath;
+    std::optional<Error> m_firstReadError;
 };
 
 } // namespace das

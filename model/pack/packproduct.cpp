@@ -16,11 +16,11 @@ namespace {
 const QString kVersionFile = u"bin/version.txt"_s;
 constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
-/// A WSO2 product that is unsupported from `firstVersion` on, because it then uses WSO2 Stream
-/// Processor instead of DAS for analytics.
+/// A WSO2 product that is unsupported from `firstUnsupportedVersion` on, because it then uses WSO2
+/// Stream Processor instead of DAS for analytics.
 struct StreamProcessorProduct {
     QLatin1StringView name;
-    QVersionNumber firstVersion;
+    QVersionNumber firstUnsupportedVersion;
 };
 
 const StreamProcessorProduct kStreamProcessorProducts[] = {
@@ -28,7 +28,7 @@ const StreamProcessorProduct kStreamProcessorProducts[] = {
     {"WSO2 API Manager Analytics"_L1, {2, 6}},
     {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
 
-QString supportedProducts()
+QString supportedProductTitles()
 {
     QStringList titles;
     for (const ProductProfile &profile : builtInProfiles())
@@ -38,9 +38,9 @@ QString supportedProducts()
 
 QVersionNumber parseProductVersion(const QString &versionLine)
 {
-    const qsizetype last = versionLine.lastIndexOf(u' ') + 1;
-    const QStringView word = QStringView(versionLine).mid(last);
-    return QVersionNumber::fromString(word.startsWith(u'v') ? word.mid(1) : word);
+    const qsizetype lastWordOffset = versionLine.lastIndexOf(u' ') + 1;
+    const QStringView lastWord = QStringView(versionLine).mid(lastWordOffset);
+    return QVersionNumber::fromString(lastWord.startsWith(u'v') ? lastWord.mid(1) : lastWord);
 }
 
 /// Returns a message that explains why the product in `versionLine` is not supported
@@ -49,18 +49,18 @@ QString unsupportedReason(const QString &versionLine)
 {
     for (const StreamProcessorProduct &product : kStreamProcessorProducts) {
         if (versionLine.startsWith(product.name) &&
-            parseProductVersion(versionLine) >= product.firstVersion)
+            parseProductVersion(versionLine) >= product.firstUnsupportedVersion)
             return Text::tr(
                        "%1 is not supported: from version %2 on, it is based on Stream Processor")
-                .arg(versionLine, product.firstVersion.toString());
+                .arg(versionLine, product.firstUnsupportedVersion.toString());
     }
     if (versionLine.startsWith("WSO2 Stream Processor"_L1))
         return Text::tr("%1, the successor of Data Analytics Server, is not supported")
             .arg(versionLine);
-    const auto isOfKnownProduct = [&versionLine](const ProductProfile &profile) {
+    const auto matchesProductName = [&versionLine](const ProductProfile &profile) {
         return versionLine.startsWith(profile.versionLine.section(u" v"_s, 0, 0));
     };
-    if (std::ranges::any_of(builtInProfiles(), isOfKnownProduct))
+    if (std::ranges::any_of(builtInProfiles(), matchesProductName))
         return Text::tr("this version of %1 is not supported").arg(versionLine);
     if (versionLine.startsWith("WSO2 IoT"_L1))
         return Text::tr("%1 contains Data Analytics Server, but is not supported yet")
@@ -102,34 +102,35 @@ QString kernelVersion(const PackSource &pack)
     return parseProductVersion(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// Returns the product profiles that have the pack's Carbon kernel version and product name. The
-/// name is looked for in both carbon.xml and `versionLine`, as administrators may edit carbon.xml.
+/// Returns the product profiles that match the pack's Carbon kernel version and product name. The
+/// name may occur in either carbon.xml or `versionLine`, because administrators sometimes change
+/// the name in carbon.xml.
 QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QString &versionLine)
 {
-    const QString kernel = kernelVersion(pack);
-    QList<const ProductProfile *> found;
+    const QString carbonKernelVersion = kernelVersion(pack);
+    QList<const ProductProfile *> profiles;
     for (const ProductProfile &profile : builtInProfiles()) {
         const auto carbonXml = pack.read(profile.configuration + u"/carbon.xml"_s);
         const QString name = profile.versionLine.section(u" v"_s, 0, 0);
         if (carbonXml && *carbonXml &&
             (versionLine.startsWith(name) ||
              (*carbonXml)->bytes.contains("<Name>" + name.toUtf8())) &&
-            (kernel.isEmpty() || profile.kernels.contains(kernel)))
-            found.append(&profile);
+            (carbonKernelVersion.isEmpty() || profile.kernels.contains(carbonKernelVersion)))
+            profiles.append(&profile);
     }
-    return found;
+    return profiles;
 }
 
 /// Returns the profile for `versionLine`, or nullptr. The profile `preferredId` is tried first,
 /// because loading all profiles takes longer than most commands do.
 const ProductProfile *findProfile(const QString &versionLine, const QString &preferredId)
 {
-    const ProductProfile *preferred = profileById(preferredId);
-    if (preferred != nullptr && preferred->versionLine == versionLine)
-        return preferred;
-    const auto found =
+    const ProductProfile *preferredProfile = profileById(preferredId);
+    if (preferredProfile != nullptr && preferredProfile->versionLine == versionLine)
+        return preferredProfile;
+    const auto matchingProfile =
         std::ranges::find(builtInProfiles(), versionLine, &ProductProfile::versionLine);
-    return found == builtInProfiles().end() ? nullptr : &*found;
+    return matchingProfile == builtInProfiles().end() ? nullptr : &*matchingProfile;
 }
 
 /// Returns the candidate with the ID `preferredId`, or else one whose ID occurs in `packPath`, or
@@ -156,8 +157,8 @@ Result<bool> packContains(const PackSource &pack, const QString &path)
 }
 
 /// Returns an error message if the pack lacks the analytics server, and an empty string otherwise.
-/// bin/version.txt cannot decide this: it is identical in Enterprise Integrator packs with and
-/// without analytics, and in their wso2/analytics subfolder (facts: versions, folders).
+/// The function looks for the server's carbon.xml, because Enterprise Integrator packs with and
+/// without analytics have the same bin/version.txt (facts: versions, folders).
 Result<QString> missingServerReason(const PackSource &pack, const ProductProfile &profile)
 {
     const QString carbonXml = profile.configuration + u"/carbon.xml"_s;
@@ -169,13 +170,15 @@ Result<QString> missingServerReason(const PackSource &pack, const ProductProfile
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
-    const Result<bool> isAnalytics = packContains(pack, u"conf/analytics/analytics-config.xml"_s);
-    if (!isAnalytics)
-        return tl::unexpected(isAnalytics.error());
-    return *isAnalytics ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
-                              .arg(profile.versionLine, QFileInfo(profile.configuration).path())
-                        : Text::tr("this pack of %1 contains only the integrator: %2 is missing")
-                              .arg(profile.versionLine, carbonXml);
+    const Result<bool> isAnalyticsSubfolder =
+        packContains(pack, u"conf/analytics/analytics-config.xml"_s);
+    if (!isAnalyticsSubfolder)
+        return tl::unexpected(isAnalyticsSubfolder.error());
+    return *isAnalyticsSubfolder
+               ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
+                     .arg(profile.versionLine, QFileInfo(profile.configuration).path())
+               : Text::tr("this pack of %1 contains only the integrator: %2 is missing")
+                     .arg(profile.versionLine, carbonXml);
 }
 
 } // namespace
@@ -190,37 +193,40 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
                     pack.describe(kVersionFile));
     // Limit the length of the version line, because error messages quote it.
     constexpr qsizetype kMaxLineLength = 200;
-    const QByteArray start = (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxLineLength));
-    const QByteArray firstLine = start.first((start + '\n').indexOf('\n'));
-    RecognisedPack recognised{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
+    const QByteArray versionFilePrefix =
+        (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxLineLength));
+    const QByteArray firstLine = versionFilePrefix.first((versionFilePrefix + '\n').indexOf('\n'));
+    RecognisedPack recognisedPack{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
 
-    const auto unsupportedResult = [&](const QString &cause) {
-        recognised.cause = cause;
-        recognised.reason = Text::tr("%1. Supported are: %2.").arg(cause, supportedProducts());
-        return recognised;
+    const auto markAsUnsupported = [&](const QString &cause) {
+        recognisedPack.unsupportedReason = cause;
+        recognisedPack.errorMessage =
+            Text::tr("%1. Supported are: %2.").arg(cause, supportedProductTitles());
+        return recognisedPack;
     };
-    if (!hasReleaseVersion(recognised.versionLine)) {
+    if (!hasReleaseVersion(recognisedPack.versionLine)) {
         const QList<const ProductProfile *> candidates =
-            matchingProfiles(pack, recognised.versionLine);
-        recognised.profile = chooseProfile(candidates, preferredId, pack.describe(kVersionFile));
-        if (recognised.profile != nullptr)
-            return recognised;
+            matchingProfiles(pack, recognisedPack.versionLine);
+        recognisedPack.profile =
+            chooseProfile(candidates, preferredId, pack.describe(kVersionFile));
+        if (recognisedPack.profile != nullptr)
+            return recognisedPack;
         for (const ProductProfile *candidate : candidates)
-            recognised.candidates.append(candidate->id);
+            recognisedPack.candidateProductIds.append(candidate->id);
         if (!candidates.isEmpty())
-            return unsupportedResult(Text::tr("the version of this pack is unknown; it may be %1")
-                                         .arg(recognised.candidates.join(u", "_s)));
+            return markAsUnsupported(Text::tr("the version of this pack is unknown; it may be %1")
+                                         .arg(recognisedPack.candidateProductIds.join(u", "_s)));
     }
-    const ProductProfile *found = findProfile(recognised.versionLine, preferredId);
-    if (found == nullptr)
-        return unsupportedResult(unsupportedReason(recognised.versionLine));
-    const Result<QString> missingReason = missingServerReason(pack, *found);
-    if (!missingReason)
-        return tl::unexpected(missingReason.error());
-    if (!missingReason->isEmpty())
-        return unsupportedResult(*missingReason);
-    recognised.profile = found;
-    return recognised;
+    const ProductProfile *matchingProfile = findProfile(recognisedPack.versionLine, preferredId);
+    if (matchingProfile == nullptr)
+        return markAsUnsupported(unsupportedReason(recognisedPack.versionLine));
+    const Result<QString> missingServerMessage = missingServerReason(pack, *matchingProfile);
+    if (!missingServerMessage)
+        return tl::unexpected(missingServerMessage.error());
+    if (!missingServerMessage->isEmpty())
+        return markAsUnsupported(*missingServerMessage);
+    recognisedPack.profile = matchingProfile;
+    return recognisedPack;
 }
 
 } // namespace das

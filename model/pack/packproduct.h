@@ -14,11 +14,12 @@ struct RecognisedPack {
     /// The matching profile, or nullptr if the product is unsupported or ambiguous.
     const ProductProfile *profile = nullptr;
     /// The IDs of the possible profiles if the version is ambiguous.
-    QStringList candidates;
+    QStringList candidateProductIds;
     /// A short message that explains why `profile` is nullptr.
-    QString cause;
-    /// The full error message for an unsupported pack: `cause` and the list of supported products.
-    QString reason;
+    QString unsupportedReason;
+    /// The full error message for an unsupported pack: `unsupportedReason` and the list of
+    /// supported products.
+    QString errorMessage;
 };
 
 /// Detects the product and version from bin/version.txt. Fails if that file is missing or a needed

@@ -6,9 +6,10 @@
 
 namespace das {
 
-/// A PackSource that caches all reads from another one. Installation folders that come from one
-/// product pack are usually identical, so results computed for one can be reused for the next.
-class PackReads final : public PackSource {
+/// A PackSource that caches the files and folder listings that it reads from another PackSource.
+/// Callers use the cache to detect that two installation folders have identical files, and then
+/// reuse the results that they computed for the first folder.
+class CachingPack final : public PackSource {
 public:
     /// Makes `pack` the underlying source; it must outlive its use here. Returns true if all cached
     /// files and listings are identical in `pack`. Otherwise clears the cache and returns false.
@@ -26,8 +27,8 @@ private:
     bool matchesCache(const PackSource &pack) const;
 
     const PackSource *m_underlyingPack = nullptr;
-    mutable QHash<QString, Result<std::optional<PackFile>>> m_files;
-    mutable QHash<QString, QStringList> m_fileNames; ///< File names, keyed by folder.
+    mutable QHash<QString, Result<std::optional<PackFile>>> m_fileCacheByPath;
+    mutable QHash<QString, QStringList> m_fileNameCacheByFolder; ///< File names, keyed by folder.
 };
 
 } // namespace das

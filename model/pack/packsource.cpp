@@ -56,7 +56,7 @@ private:
 Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
 {
     const QString file = describe(path);
-    if (!isPathBelow(path))
+    if (!isSafeRelativePath(path))
         return fail(Text::tr("is outside the product pack"), file);
     const QFileInfo info(file);
     if (!info.exists() && !info.isSymLink())
@@ -70,26 +70,27 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
     // Check the file type first, because opening a named pipe would block.
     if (::stat(QFile::encodeName(file).constData(), &status) != 0 || !S_ISREG(status.st_mode))
         return fail(Text::tr("is not a regular file; replace it with the original file"), file);
-    if (status.st_size > kMaxFileLength)
+    if (status.st_size > kMaxFileSizeBytes)
         return fail(Text::tr("is too long (%1 bytes); the limit is %2")
                         .arg(status.st_size)
-                        .arg(kMaxFileLength),
+                        .arg(kMaxFileSizeBytes),
                     file);
     return readFile(file).map([&status](QByteArray bytes) {
         return std::optional(PackFile{std::move(bytes), static_cast<int>(status.st_mode & 0777U)});
     });
 }
 
-/// The sample pack in the Qt resources. File modes are derived from the file names.
+/// Reads the sample pack from the Qt resources. Resources have no permissions, so *.sh files are
+/// reported with mode 0755 and all other files with 0644.
 class ResourcePack : public PackSource {
 public:
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
-        const QString resource = kSamplePackRoot + path;
-        if (!isPathBelow(path) || !QFileInfo(resource).isFile())
+        const QString resourcePath = kSamplePackRoot + path;
+        if (!isSafeRelativePath(path) || !QFileInfo(resourcePath).isFile())
             return std::optional<PackFile>();
         const int mode = path.endsWith(".sh"_L1) ? 0755 : 0644;
-        return readFile(resource).map([mode](QByteArray bytes) {
+        return readFile(resourcePath).map([mode](QByteArray bytes) {
             return std::optional(PackFile{std::move(bytes), mode});
         });
     }
@@ -115,7 +116,7 @@ Result<std::unique_ptr<PackSource>> openFolderPack(const QString &path)
     const QStringList folders = QDir(path).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
     if (folders.size() == 1 && isPackRoot(path + u'/' + folders.first()))
         return std::make_unique<FolderPack>(path + u'/' + folders.first());
-    return failNoPackRoot(path);
+    return missingPackRootError(path);
 }
 
 } // namespace
@@ -133,14 +134,15 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
         return fail(
             Text::tr("is a pipe or a device: choose the zip from WSO2, or its unpacked folder"),
             path);
-    const QString absolute = QDir::cleanPath(info.absoluteFilePath());
+    const QString absolutePath = QDir::cleanPath(info.absoluteFilePath());
     if (info.isDir())
-        return openFolderPack(absolute);
-    if (isSnapshotFile(absolute))
-        return openSnapshot(absolute).map([](Snapshot &&snapshot) -> std::unique_ptr<PackSource> {
-            return std::make_unique<Snapshot>(std::move(snapshot));
-        });
-    return openZipPack(absolute);
+        return openFolderPack(absolutePath);
+    if (isSnapshotFile(absolutePath))
+        return openSnapshot(absolutePath)
+            .map([](Snapshot &&snapshot) -> std::unique_ptr<PackSource> {
+                return std::make_unique<Snapshot>(std::move(snapshot));
+            });
+    return openZipPack(absolutePath);
 }
 
 std::unique_ptr<PackSource> samplePack()
@@ -160,23 +162,23 @@ QStringList samplePackFiles()
     return paths;
 }
 
-bool isPathBelow(const QString &path)
+bool isSafeRelativePath(const QString &path)
 {
-    const auto isForbidden = [](QChar c) {
+    const auto isForbiddenCharacter = [](QChar c) {
         return c.unicode() < u' ' || c == u'\x7f' || c == u'\\';
     };
-    if (std::ranges::any_of(path, isForbidden))
+    if (std::ranges::any_of(path, isForbiddenCharacter))
         return false;
     // This runs for every zip entry, so QStringTokenizer is used to avoid allocating a list.
-    for (const QStringView part : QStringTokenizer(path, u'/')) {
-        if (part.isEmpty() || part == u"." || part == u"..")
+    for (const QStringView pathComponent : QStringTokenizer(path, u'/')) {
+        if (pathComponent.isEmpty() || pathComponent == u"." || pathComponent == u"..")
             return false;
     }
     // Reject a leading "C:", which is a drive letter if the node bundle is unpacked on Windows.
     return !(path.size() > 1 && path[1] == u':');
 }
 
-tl::unexpected<Error> failNoPackRoot(const QString &path)
+tl::unexpected<Error> missingPackRootError(const QString &path)
 {
     return fail(Text::tr("bin/version.txt is missing: choose the zip from WSO2, or the folder that "
                          "contains bin"),

@@ -40,7 +40,7 @@ public:
 Result<std::unique_ptr<PackSource>> openPack(const QString &path);
 
 /// The ID of the product profile that matches the sample pack.
-inline const QString kSamplePackProduct = u"wso2das-3.0.0"_s;
+inline const QString kSamplePackProductId = u"wso2das-3.0.0"_s;
 
 /// Returns the built-in sample pack, which has short stand-in files in the product's layout.
 std::unique_ptr<PackSource> samplePack();
@@ -50,9 +50,9 @@ QStringList samplePackFiles();
 
 /// Returns whether `path` is a relative path that cannot leave its base folder. It must have no
 /// empty, "." or ".." components, backslashes, control characters or drive letter.
-bool isPathBelow(const QString &path);
+bool isSafeRelativePath(const QString &path);
 
 /// Returns the error for a zip or folder at `path` in which bin/version.txt was not found.
-tl::unexpected<Error> failNoPackRoot(const QString &path);
+tl::unexpected<Error> missingPackRootError(const QString &path);
 
 } // namespace das

@@ -39,12 +39,12 @@ QString pathInServerFolder(const ProductProfile &profile, const QString &name)
 
 QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
 {
-    QStringList missing;
+    QStringList missingPaths;
     for (const FileTemplate &file : profile.files) {
-        if (!file.optional && !missing.contains(file.path) && !containsFile(pack, file.path))
-            missing.append(file.path);
+        if (!file.optional && !missingPaths.contains(file.path) && !containsFile(pack, file.path))
+            missingPaths.append(file.path);
     }
-    return missing;
+    return missingPaths;
 }
 
 /// Returns the datasource files that are invalid or repeat a datasource. The server loads every
@@ -53,8 +53,8 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
                                                         const ProductProfile &profile)
 {
     QStringList names = files.dataSourceFiles();
-    // Read the product's standard files first, so that a duplicate datasource is reported in the
-    // file that someone added, such as a backup copy.
+    // Sort the datasource files that WSO2 ships to the front. A duplicate datasource is reported in
+    // the later file, which is then the file that a user added, such as a backup copy.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
         return std::ranges::count(profile.files, profile.configuration + u'/' + name,
                                   &FileTemplate::path) > 0;
@@ -63,16 +63,17 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
     QSet<QString> seenDatasourceNames;
     for (const QString &name : std::as_const(names)) {
         const PackElement file = files.xml(name);
-        QStringList repeated;
+        QStringList duplicateDatasourceNames;
         for (const PackElement &datasource :
              file.all(u"/datasources-configuration/datasources/datasource"_s)) {
-            const QString source = datasource.value(u"/name"_s).text.trimmed();
-            if (seenDatasourceNames.contains(source) && !repeated.contains(source))
-                repeated.append(source);
-            seenDatasourceNames.insert(source);
+            const QString datasourceName = datasource.value(u"/name"_s).text.trimmed();
+            if (seenDatasourceNames.contains(datasourceName) &&
+                !duplicateDatasourceNames.contains(datasourceName))
+                duplicateDatasourceNames.append(datasourceName);
+            seenDatasourceNames.insert(datasourceName);
         }
-        if (file.document->index.elements().isEmpty() || !repeated.isEmpty())
-            invalidDatasourceFiles.append({name.section(u'/', -1), repeated});
+        if (file.document->index.elements().isEmpty() || !duplicateDatasourceNames.isEmpty())
+            invalidDatasourceFiles.append({name.section(u'/', -1), duplicateDatasourceNames});
     }
     return invalidDatasourceFiles;
 }
@@ -80,11 +81,11 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
 QStringList findDatabasesWithoutInsertQuery(PackFiles &files)
 {
     QStringList names;
-    for (const PackElement &section :
+    for (const PackElement &databaseElement :
          files.xml(u"analytics/rdbms-config.xml"_s).all(u"/rdbms-configuration/database"_s)) {
-        if (!section.value(u"/recordMergeQuery"_s).exists &&
-            !section.value(u"/recordInsertQuery"_s).exists)
-            names.append(section.value(u"@name"_s).text);
+        if (!databaseElement.value(u"/recordMergeQuery"_s).exists &&
+            !databaseElement.value(u"/recordInsertQuery"_s).exists)
+            names.append(databaseElement.value(u"@name"_s).text);
     }
     names.removeAll({});
     return names;
@@ -104,21 +105,22 @@ std::optional<NodeIdFile> readNodeIdFile(const PackSource &pack, const ProductPr
 QString mailSenderAndHost(PackFiles &files)
 {
     const QString sender = files.value(u"mail.from"_s).text;
-    const bool isStock = sender.isEmpty() || sender == "abcd@gmail.com"_L1;
-    return isStock ? QString() : sender + u", "_s + files.value(u"mail.host"_s).text;
+    const bool isDefaultSender = sender.isEmpty() || sender == "abcd@gmail.com"_L1;
+    return isDefaultSender ? QString() : sender + u", "_s + files.value(u"mail.host"_s).text;
 }
 
 /// Records whether the default passwords are still in use, and reads the server certificate.
 void inspectCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
                         PackSurvey &survey)
 {
-    survey.hasStockAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
-    survey.hasStockKeyPassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
-    const QString home = u"${carbon.home}/"_s;
+    survey.hasDefaultAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
+    survey.hasDefaultKeystorePassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
+    const QString carbonHomePrefix = u"${carbon.home}/"_s;
     if (const QString keystore = files.value(u"keystore.location"_s).text;
-        keystore.startsWith(home))
+        keystore.startsWith(carbonHomePrefix))
         survey.certificate = serverCertificate(
-            readPackFile(pack, pathInServerFolder(profile, keystore.sliced(home.size())))
+            readPackFile(pack,
+                         pathInServerFolder(profile, keystore.sliced(carbonHomePrefix.size())))
                 .value_or(QByteArray()),
             files.value(u"keystore.alias"_s).text);
 }
@@ -143,8 +145,8 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     PackFiles files(pack, profile);
     PackSurvey survey;
     survey.productId = profile.id;
-    survey.missing = missingFiles(pack, profile);
-    survey.edited = files.editedFiles();
+    survey.missingFiles = missingFiles(pack, profile);
+    survey.editedFiles = files.editedFiles();
     survey.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
     survey.nodeId = readNodeIdFile(pack, profile);
     survey.processId = readPidFile(pack, profile);
@@ -154,8 +156,8 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
         survey.hazelcastXml = hazelcastXml;
     survey.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
     survey.databasesWithoutInsertQuery = findDatabasesWithoutInsertQuery(files);
-    survey.mail = mailSenderAndHost(files);
-    survey.hasQuorum = files.value(u"quorum.enabled"_s).text == "true"_L1;
+    survey.mailSenderAndHost = mailSenderAndHost(files);
+    survey.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
     const QString configRegistryInstance = files.value(u"registry.config.instance"_s).text;
     survey.registryMountsShareInstance =
         !configRegistryInstance.isEmpty() &&
@@ -163,22 +165,24 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     inspectCredentials(pack, profile, files, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
-            survey.drivers.insert(type->name, name);
+            survey.driverJarByDatabaseType.insert(type->name, name);
     }
     // Collect the installed jars, so that missing SVN client libraries can be reported. Their
     // expected names follow WSO2's puppet-das module (facts: subversion, client libraries).
-    survey.libraries = pack.fileNames(profile.driverFolder);
-    survey.libraries.removeIf([](const QString &name) { return !name.endsWith(".jar"_L1); });
-    // Exclude svnkit_*_1.0.0.jar, an OSGi bundle that the server generates from a plain jar.
+    survey.installedJarNames = pack.fileNames(profile.driverFolder);
+    survey.installedJarNames.removeIf(
+        [](const QString &name) { return !name.endsWith(".jar"_L1); });
+    // Look for an installed SVNKit OSGi bundle. Ignore svnkit_*_1.0.0.jar, because the server
+    // generates that file itself from a plain jar.
     static const QRegularExpression svnKitJarPattern(
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);
     if (!pack.fileNames(profile.bundleFolder).filter(svnKitJarPattern).isEmpty())
-        survey.libraries.append(kSvnKit.name);
+        survey.installedJarNames.append(kSvnKit.name);
     return survey;
 }
 
-bool isConfigured(const QString &path, const ProductProfile &profile)
+bool hasEditedSettings(const QString &path, const ProductProfile &profile)
 {
     const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
     return pack && !PackFiles(**pack, profile).editedFiles().isEmpty();
@@ -196,7 +200,7 @@ std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &produ
                !recognised) {
         survey.problem = recognised.error().text();
     } else if (recognised->profile == nullptr) {
-        survey.problem = recognised->reason;
+        survey.problem = recognised->errorMessage;
     } else {
         survey = surveyPack(**pack, *recognised->profile);
     }
@@ -204,7 +208,8 @@ std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &produ
     return survey;
 }
 
-QHash<QString, PackSurvey> surveyHomes(const QStringList &homes, const QString &product)
+QHash<QString, PackSurvey> surveyInstallationFolders(const QStringList &homes,
+                                                     const QString &product)
 {
     QHash<QString, PackSurvey> surveys;
     for (const QString &home : homes) {

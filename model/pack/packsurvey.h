@@ -22,8 +22,9 @@ namespace das {
 /// A *-datasources.xml file that prevents the server from loading any datasource, because it
 /// repeats a datasource of another file or is not valid XML (facts: files, datasource files).
 struct InvalidDatasourceFile {
-    QString file;         ///< The file name, without its folder.
-    QStringList repeated; ///< The duplicate datasource names. Empty if the file is unreadable.
+    QString file;                         ///< The file name, without its folder.
+    QStringList duplicateDatasourceNames; ///< The duplicate datasource names. Empty if the file is
+                                          ///< unreadable.
 
     bool operator==(const InvalidDatasourceFile &) const = default;
 };
@@ -45,9 +46,9 @@ struct PackSurvey {
     /// The ID of the matching product profile.
     QString productId;
     /// The paths of the configuration files that a deployment must edit but that do not exist.
-    QStringList missing;
+    QStringList missingFiles;
     /// The paths of the files in which a setting differs from its original value.
-    QStringList edited;
+    QStringList editedFiles;
     /// True if a node bundle was unpacked here, that is, das-setup/manifest.json exists.
     bool containsNodeBundle = false;
     std::optional<NodeIdFile> nodeId;
@@ -63,22 +64,22 @@ struct PackSurvey {
     QStringList databasesWithoutInsertQuery;
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
-    QString mail;
+    QString mailSenderAndHost;
     /// True if the setting for a minimum number of cluster members (the static quorum) is enabled
     /// (facts: clustering, split brain).
-    bool hasQuorum = false;
+    bool isQuorumEnabled = false;
     /// True if registry.xml mounts the config and governance registries from one <remoteInstance>.
     bool registryMountsShareInstance = false;
     /// True if the administrator still has the default password.
-    bool hasStockAdminPassword = false;
+    bool hasDefaultAdminPassword = false;
     /// True if the keystore still has the default password.
-    bool hasStockKeyPassword = false;
+    bool hasDefaultKeystorePassword = false;
     std::optional<ServerCertificate> certificate;
     /// The file names of the JDBC drivers in the driver folder, keyed by DatabaseType::name.
-    QMap<QString, QString> drivers;
-    /// The file names of the jars in the driver folder, plus WSO2's SVNKit bundle if it is
-    /// installed. Pass them to missingSvnJars().
-    QStringList libraries;
+    QMap<QString, QString> driverJarByDatabaseType;
+    /// The file names of the jars in the server's folder for JDBC drivers, plus WSO2's SVNKit OSGi
+    /// bundle if it is installed. The list is used to detect missing SVN client libraries.
+    QStringList installedJarNames;
 
     bool operator==(const PackSurvey &) const = default;
     bool isUsable() const { return problem.isEmpty(); }
@@ -89,7 +90,7 @@ struct PackSurveys {
     std::optional<PackSurvey> source;
     /// The result for each node, keyed by the path of its installation folder or snapshot file.
     QHash<QString, PackSurvey> homes;
-    JarSurveys jars{}; ///< The jars on this computer.
+    JarInventory jars{}; ///< The jars on this computer.
 
     bool operator==(const PackSurveys &) const = default;
 };
@@ -101,7 +102,7 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns whether `path` can be opened as a pack and has settings that differ from the originals.
-bool isConfigured(const QString &path, const ProductProfile &profile);
+bool hasEditedSettings(const QString &path, const ProductProfile &profile);
 
 /// Opens, recognizes and inspects the pack at `path`. `product` is the profile ID to prefer if the
 /// version is ambiguous. Returns std::nullopt if `path` does not exist. Other failures are reported
@@ -109,6 +110,7 @@ bool isConfigured(const QString &path, const ProductProfile &profile);
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product);
 
 /// Inspects each path in `homes` that is a local folder or snapshot file. The keys are the paths.
-QHash<QString, PackSurvey> surveyHomes(const QStringList &homes, const QString &product);
+QHash<QString, PackSurvey> surveyInstallationFolders(const QStringList &homes,
+                                                     const QString &product);
 
 } // namespace das

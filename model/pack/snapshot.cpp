@@ -23,7 +23,7 @@ bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &off
     const qsizetype size = line.section(u' ', 0, 0).toLongLong(&isNumber);
     if (!isNumber || size < 0 || size >= bytes.size() - offset || bytes[offset + size] != '\n')
         return false;
-    if (const QString path = line.section(u' ', 1); isPathBelow(path))
+    if (const QString path = line.section(u' ', 1); isSafeRelativePath(path))
         snapshot.files.insert(path, bytes.sliced(offset, size));
     offset += size + 1;
     return true;
@@ -56,7 +56,7 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
             snapshot.isRunning = true;
         else if (key == "option"_L1)
             snapshot.options.append(value);
-        else if (key == "certificates"_L1 && isPathBelow(value.section(u' ', 1)))
+        else if (key == "certificates"_L1 && isSafeRelativePath(value.section(u' ', 1)))
             snapshot.files.insert(value.section(u' ', 1),
                                   QByteArray::fromHex(value.section(u' ', 0, 0).toLatin1()));
         else if (key == "name"_L1)
@@ -114,13 +114,13 @@ bool isSnapshotFile(const QString &path)
 
 Result<Snapshot> openSnapshot(const QString &path)
 {
-    const Result<QList<Snapshot>> all = readRegularFile(path).and_then(
+    const Result<QList<Snapshot>> snapshots = readRegularFile(path).and_then(
         [&path](const QByteArray &bytes) { return readSnapshots(bytes, path); });
-    if (!all)
-        return tl::unexpected(all.error());
-    if (all->size() == 1)
-        return all->first();
-    return fail(all->isEmpty()
+    if (!snapshots)
+        return tl::unexpected(snapshots.error());
+    if (snapshots->size() == 1)
+        return snapshots->first();
+    return fail(snapshots->isEmpty()
                     ? Text::tr("the snapshot is incomplete or was edited; create it again")
                     : Text::tr("contains several servers; give snapshot.sh the folder of one"),
                 path);

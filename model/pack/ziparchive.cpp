@@ -13,8 +13,9 @@ namespace das {
 
 namespace {
 
-/// Returns the prefix of the pack's root in the zip: empty for a jar or if bin/version.txt is at
-/// the top level, or else "FOLDER/". Returns std::nullopt if the zip has no such root.
+/// Returns the zip's folder that contains bin/version.txt, such as "wso2das-3.0.0/". Returns an
+/// empty string if that file is at the top level or the zip is a jar, and std::nullopt if the zip
+/// is neither a product pack nor a jar.
 std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
 {
     const QString versionFilePath = u"bin/version.txt"_s;
@@ -24,11 +25,11 @@ std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
         return std::nullopt;
     const QString firstEntryName = entries.constBegin().key();
     const QString root = firstEntryName.left(firstEntryName.indexOf(u'/') + 1);
-    const bool isRoot =
+    const bool isPackRootFolder =
         !root.isEmpty() && entries.contains(root + versionFilePath) &&
         std::ranges::all_of(entries.keyBegin(), entries.keyEnd(),
                             [&root](const QString &name) { return name.startsWith(root); });
-    return isRoot ? std::optional(root) : std::nullopt;
+    return isPackRootFolder ? std::optional(root) : std::nullopt;
 }
 
 /// Rejects a damaged zip whose entries claim more compressed bytes than the zip file has.
@@ -52,20 +53,21 @@ Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 /// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
 Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
-    // Sort "/" before all printable characters, so that "a/b" directly follows a conflicting "a".
+    // Make "/" sort before all printable characters. A file "a" is then directly followed by "a/b",
+    // so comparing neighbouring names finds every conflict.
     const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
     QStringList sortedNames;
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
         sortedNames.append(sortKey(*entry));
     sortedNames.sort();
-    const auto conflict =
-        std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &next) {
-            return next.startsWith(name + QChar(1));
+    const auto conflictingName =
+        std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &nextName) {
+            return nextName.startsWith(name + QChar(1));
         });
-    if (conflict == sortedNames.end())
+    if (conflictingName == sortedNames.end())
         return {};
     return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
-                    .arg(QString(*conflict).replace(QChar(1), u'/')),
+                    .arg(QString(*conflictingName).replace(QChar(1), u'/')),
                 path);
 }
 
@@ -79,7 +81,7 @@ Result<QHash<QString, zip_uint64_t>> readEntries(zip_t *archive, const QString &
         const bool isFolder = name.endsWith(u'/');
         if (isFolder)
             name.chop(1);
-        if (!isPathBelow(name))
+        if (!isSafeRelativePath(name))
             return fail(
                 Text::tr("\"%1\" is outside the zip's folder; download the pack again").arg(name),
                 path);
@@ -103,12 +105,12 @@ QString zipErrorText(zip_error_t *error)
 
 Result<ZipArchive> openZip(const QString &path)
 {
-    int code = 0;
-    ZipArchive archive(zip_open(QFile::encodeName(path).constData(), ZIP_RDONLY, &code));
+    int errorCode = 0;
+    ZipArchive archive(zip_open(QFile::encodeName(path).constData(), ZIP_RDONLY, &errorCode));
     if (archive)
         return archive;
     zip_error_t error;
-    zip_error_init_with_code(&error, code);
+    zip_error_init_with_code(&error, errorCode);
     const QString reason = zipErrorText(&error);
     zip_error_fini(&error);
     return fail(
@@ -117,7 +119,7 @@ Result<ZipArchive> openZip(const QString &path)
         path);
 }
 
-Result<ZipIndex> indexOf(zip_t *archive, const QString &path)
+Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
 {
     if (const Result<> sizeCheck = checkCompressedSizes(archive, path); !sizeCheck)
         return tl::unexpected(sizeCheck.error());
@@ -126,7 +128,7 @@ Result<ZipIndex> indexOf(zip_t *archive, const QString &path)
         return tl::unexpected(entries.error());
     const std::optional<QString> root = findPackRoot(*entries);
     if (!root)
-        return failNoPackRoot(path);
+        return missingPackRootError(path);
     ZipIndex index{*root, {}};
     for (auto entry = entries->keyValueBegin(); entry != entries->keyValueEnd(); ++entry) {
         if (entry->first.startsWith(*root))

@@ -36,6 +36,6 @@ Result<ZipArchive> openZip(const QString &path);
 
 /// Builds the index of `archive`, which was opened from `path`. Fails if the zip is neither a
 /// product pack nor a jar, or has unsafe, duplicate or inconsistent entries.
-Result<ZipIndex> indexOf(zip_t *archive, const QString &path);
+Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path);
 
 } // namespace das

@@ -17,10 +17,11 @@ namespace {
 /// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
 unsigned unixMode(zip_t *archive, zip_uint64_t index)
 {
-    zip_uint8_t creatorSystem = ZIP_OPSYS_DOS;
+    zip_uint8_t creatorOperatingSystem = ZIP_OPSYS_DOS;
     zip_uint32_t attributes = 0;
-    if (zip_file_get_external_attributes(archive, index, 0, &creatorSystem, &attributes) != 0 ||
-        creatorSystem != ZIP_OPSYS_UNIX)
+    if (zip_file_get_external_attributes(archive, index, 0, &creatorOperatingSystem, &attributes) !=
+            0 ||
+        creatorOperatingSystem != ZIP_OPSYS_UNIX)
         return 0;
     return attributes >> 16U;
 }
@@ -29,7 +30,7 @@ class ZipPack : public PackSource {
 public:
     ZipPack(ZipArchive archive, QString file, ZipIndex index)
         : m_archive(std::move(archive)),
-          m_file(std::move(file)),
+          m_zipFilePath(std::move(file)),
           m_index(std::move(index))
     {
     }
@@ -38,15 +39,15 @@ public:
     QStringList fileNames(const QString &folder) const override;
     QString describe(const QString &path) const override
     {
-        return m_file + u'/' + m_index.root + path;
+        return m_zipFilePath + u'/' + m_index.root + path;
     }
 
 private:
     Result<PackFile> readEntry(const QString &path, zip_uint64_t index) const;
-    Result<QByteArray> unpack(const QString &path, const zip_stat_t &status) const;
+    Result<QByteArray> decompressEntry(const QString &path, const zip_stat_t &status) const;
 
     ZipArchive m_archive;
-    QString m_file;
+    QString m_zipFilePath;
     ZipIndex m_index;
 };
 
@@ -74,7 +75,7 @@ Result<PackFile> ZipPack::readEntry(const QString &path, zip_uint64_t index) con
             describe(path));
     if ((status.valid & ZIP_STAT_ENCRYPTION_METHOD) != 0 && status.encryption_method != ZIP_EM_NONE)
         return fail(Text::tr("is encrypted; download the pack again"), describe(path));
-    Result<QByteArray> bytes = unpack(path, status);
+    Result<QByteArray> bytes = decompressEntry(path, status);
     if (!bytes)
         return tl::unexpected(bytes.error());
     const unsigned permissions = mode & 0777U;
@@ -82,13 +83,13 @@ Result<PackFile> ZipPack::readEntry(const QString &path, zip_uint64_t index) con
 }
 
 /// Decompresses an entry. Fails if its size differs from the declared size or exceeds
-/// kMaxFileLength.
-Result<QByteArray> ZipPack::unpack(const QString &path, const zip_stat_t &status) const
+/// kMaxFileSizeBytes.
+Result<QByteArray> ZipPack::decompressEntry(const QString &path, const zip_stat_t &status) const
 {
-    if (std::cmp_greater(status.size, kMaxFileLength))
+    if (std::cmp_greater(status.size, kMaxFileSizeBytes))
         return fail(Text::tr("is too long (%1 bytes); the limit is %2")
                         .arg(status.size)
-                        .arg(kMaxFileLength),
+                        .arg(kMaxFileSizeBytes),
                     describe(path));
     const ZipFile file(zip_fopen_index(m_archive.get(), status.index, 0));
     if (!file)
@@ -103,15 +104,15 @@ Result<QByteArray> ZipPack::unpack(const QString &path, const zip_stat_t &status
                               static_cast<zip_uint64_t>(bytes.size() - totalBytesRead));
         totalBytesRead += bytesRead > 0 ? static_cast<qsizetype>(bytesRead) : 0;
     }
-    std::array<char, 1> extraByte{};
+    std::array<char, 1> trailingByte{};
     // Read once more, because libzip verifies the checksum only at the end of the entry.
-    const zip_int64_t extraCount =
-        bytesRead < 0 ? bytesRead : zip_fread(file.get(), extraByte.data(), extraByte.size());
-    if (extraCount < 0)
+    const zip_int64_t trailingByteCount =
+        bytesRead < 0 ? bytesRead : zip_fread(file.get(), trailingByte.data(), trailingByte.size());
+    if (trailingByteCount < 0)
         return fail(Text::tr("cannot be read: %1; download the pack again")
                         .arg(zipErrorText(zip_file_get_error(file.get()))),
                     describe(path));
-    if (extraCount > 0 || totalBytesRead != bytes.size())
+    if (trailingByteCount > 0 || totalBytesRead != bytes.size())
         return fail(Text::tr("is damaged; download the pack again"), describe(path));
     return bytes;
 }
@@ -135,7 +136,7 @@ Result<std::unique_ptr<PackSource>> openZipPack(const QString &path)
     Result<ZipArchive> archive = openZip(path);
     if (!archive)
         return tl::unexpected(archive.error());
-    Result<ZipIndex> index = indexOf(archive->get(), path);
+    Result<ZipIndex> index = buildZipIndex(archive->get(), path);
     if (!index)
         return tl::unexpected(index.error());
     return std::make_unique<ZipPack>(std::move(*archive), path, std::move(*index));

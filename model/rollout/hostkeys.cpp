@@ -35,7 +35,7 @@ QByteArray outputOf(const QString &program, const QStringList &arguments,
 {
     QProcess process;
     process.start(program, arguments, QIODevice::ReadOnly);
-    waitForEnd(process, isCancelled);
+    waitForExitOrCancel(process, isCancelled);
     return process.exitStatus() == QProcess::NormalExit ? process.readAllStandardOutput()
                                                         : QByteArray();
 }

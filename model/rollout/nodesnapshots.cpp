@@ -87,7 +87,7 @@ Result<> renewSnapshots(const ClusterPlan &plan, const QString &folder)
         if (files[i].isEmpty() || !isSnapshotFile(kept))
             continue;
         const Result<> written = readFile(files[i]).and_then(
-            [&kept](const QByteArray &bytes) { return writeFile(kept, bytes, kPrivateFile); });
+            [&kept](const QByteArray &bytes) { return writeFile(kept, bytes, kPrivateFileMode); });
         if (!written)
             return written;
     }

@@ -78,11 +78,11 @@ Result<> Playbooks::write(const ClusterWork *work)
         return written;
     // The others know them as members all the same.
     if (const Result<> listed = writeFile(m_folder.filePath(u"inventory.yml"_s),
-                                          ansibleInventory(reached()), kPublicFile);
+                                          ansibleInventory(reached()), kPublicFileMode);
         !listed)
         return listed;
     return writeFile(m_folder.filePath(u"group_vars/all/vault.yml"_s),
-                     ansibleVault(m_work.plan, m_work.secrets), kPrivateFile);
+                     ansibleVault(m_work.plan, m_work.secrets), kPrivateFileMode);
 }
 
 bool Playbooks::knowsHosts()
@@ -254,7 +254,7 @@ Result<> Playbooks::nameLeftHosts(const QList<KnownNode> &left)
     }
     const QJsonObject inventory{{u"das_left"_s, QJsonObject{{u"hosts"_s, hosts}}}};
     return writeFile(m_folder.filePath(kLeftHosts), QJsonDocument(inventory).toJson(),
-                     kPrivateFile);
+                     kPrivateFileMode);
 }
 
 QJsonObject Playbooks::deployer() const
@@ -285,7 +285,7 @@ void Playbooks::start(const QStringList &arguments)
 void Playbooks::tell()
 {
     if (!m_tell(m_progress.nodes()) && !m_isAskedToStop)
-        m_isAskedToStop = writeFile(stopFile(), {}, kPrivateFile).has_value();
+        m_isAskedToStop = writeFile(stopFile(), {}, kPrivateFileMode).has_value();
 }
 
 QString Playbooks::whyNotRun()

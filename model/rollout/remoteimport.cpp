@@ -72,7 +72,7 @@ ClusterPlace membershipOf(const Snapshot &snapshot)
     const ProductProfile *profile = !recognised ? nullptr
                                     : recognised->profile != nullptr
                                         ? recognised->profile
-                                        : profileById(recognised->candidates.value(0));
+                                        : profileById(recognised->candidateProductIds.value(0));
     if (profile == nullptr)
         return {}; // the import will say why
     PackFiles files(snapshot, *profile);
@@ -172,7 +172,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
     for (const Snapshot &snapshot : m_snapshots) {
         files.append(
             QDir(folder).absoluteFilePath(QString::number(files.size() + 1) + kSnapshotSuffix));
-        if (const Result<> written = writeFile(files.last(), snapshot.bytes, kPrivateFile);
+        if (const Result<> written = writeFile(files.last(), snapshot.bytes, kPrivateFileMode);
             !written)
             return tl::unexpected(written.error());
     }
@@ -215,8 +215,8 @@ Result<> RemoteImport::visit(const Host &host, const QString &sudoPassword,
     ssh.write(commandsFor(host.home, m_snapshots.value(0).home, sudoPassword));
     ssh.closeWriteChannel();
     const QDeadlineTimer deadline(kHostBudget);
-    waitForEnd(ssh, [&] {
-        return isCancelled() || deadline.hasExpired() || ssh.bytesAvailable() >= kMaxFileLength;
+    waitForExitOrCancel(ssh, [&] {
+        return isCancelled() || deadline.hasExpired() || ssh.bytesAvailable() >= kMaxFileSizeBytes;
     });
     if (ssh.exitStatus() != QProcess::NormalExit)
         return fail(Text::tr("sent no snapshot in time"), host.name);

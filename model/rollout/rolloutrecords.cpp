@@ -31,8 +31,8 @@ void save(const RolloutRecord &record)
                              {u"nodes"_s, QJsonArray::fromStringList(record.nodes)},
                              {u"isRunning"_s, record.isRunning}};
     QDir().mkpath(folder());
-    const Result<> written =
-        writeFile(record.file, QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFile);
+    const Result<> written = writeFile(
+        record.file, QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFileMode);
     if (!written)
         qWarning("%s", qUtf8Printable(written.error().text()));
 }

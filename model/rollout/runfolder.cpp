@@ -55,7 +55,7 @@ Result<> RunFolder::lockAndMark()
     m_lock = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
     if (m_lock < 0 || ::flock(m_lock, LOCK_EX | LOCK_NB) != 0)
         return fail(qt_error_string(), path());
-    return writeFile(filePath(kMark), {}, kPrivateFile);
+    return writeFile(filePath(kMark), {}, kPrivateFileMode);
 }
 
 bool isRunUnderWay(const QString &folder)

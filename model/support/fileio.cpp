@@ -17,9 +17,9 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kMegabyte = 1024LL * 1024;
+constexpr qint64 kBytesPerMegabyte = 1024LL * 1024;
 /// The number of bytes per read. It is small because every read allocates a buffer of this size.
-constexpr qint64 kChunkSize = 16LL * 1024;
+constexpr qint64 kReadChunkBytes = 16LL * 1024;
 
 tl::unexpected<Error> writeError(const QString &path)
 {
@@ -29,7 +29,7 @@ tl::unexpected<Error> writeError(const QString &path)
 
 /// Returns whether `path` is under /dev or /proc, such as /dev/stdout, where a file cannot be
 /// replaced by renaming. /dev/shm is an exception because it contains regular files.
-bool isSystemPath(const QString &path)
+bool isDevOrProcPath(const QString &path)
 {
     return (path.startsWith(u"/dev/"_s) && !path.startsWith(u"/dev/shm/"_s)) ||
            path.startsWith(u"/proc/"_s);
@@ -38,14 +38,15 @@ bool isSystemPath(const QString &path)
 /// Follows symbolic links and returns the final path, which does not have to exist.
 QString resolveSymlinks(QString path)
 {
-    constexpr int kMaxLinks = 40; // the same limit as in the Linux kernel
-    for (int i = 0; i < kMaxLinks && !isSystemPath(path) && QFileInfo(path).isSymLink(); ++i)
+    constexpr int kMaxSymlinkDepth = 40; // the same limit as in the Linux kernel
+    for (int i = 0; i < kMaxSymlinkDepth && !isDevOrProcPath(path) && QFileInfo(path).isSymLink();
+         ++i)
         path = QFileInfo(path).symLinkTarget();
     return path;
 }
 
 /// Appends `bytes` directly to `path`. Used for devices and pipes, which cannot be replaced.
-Result<> writeInPlace(const QString &path, const QByteArray &bytes)
+Result<> appendToSpecialFile(const QString &path, const QByteArray &bytes)
 {
     std::FILE *file = std::fopen(QFile::encodeName(path).constData(), "ab");
     if (file == nullptr)
@@ -66,11 +67,12 @@ Result<QByteArray> readFile(const QString &path)
         return fail(Text::tr("cannot be read: %1").arg(file.errorString()), path);
     // Read in chunks and ignore the reported size: a device has no size and may never end.
     QByteArray bytes;
-    for (QByteArray chunk = file.read(kChunkSize); !chunk.isEmpty();
-         chunk = file.read(kChunkSize)) {
+    for (QByteArray chunk = file.read(kReadChunkBytes); !chunk.isEmpty();
+         chunk = file.read(kReadChunkBytes)) {
         bytes += chunk;
-        if (bytes.size() > kMaxFileLength)
-            return fail(Text::tr("is too long; the limit is %1 MB").arg(kMaxFileLength / kMegabyte),
+        if (bytes.size() > kMaxFileSizeBytes)
+            return fail(Text::tr("is too long; the limit is %1 MB")
+                            .arg(kMaxFileSizeBytes / kBytesPerMegabyte),
                         path);
     }
     if (file.error() != QFileDevice::NoError)
@@ -90,19 +92,21 @@ Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions)
 {
     const QString target = resolveSymlinks(path);
-    struct stat existing {};
-    const bool exists = ::stat(QFile::encodeName(target).constData(), &existing) == 0;
-    if (isSystemPath(target) || (exists && !S_ISREG(existing.st_mode)))
-        return writeInPlace(target, bytes);
-    // QTemporaryFile creates the file with mode 0600, so other users cannot read it meanwhile.
+    struct stat existingFileStatus {};
+    const bool exists = ::stat(QFile::encodeName(target).constData(), &existingFileStatus) == 0;
+    if (isDevOrProcPath(target) || (exists && !S_ISREG(existingFileStatus.st_mode)))
+        return appendToSpecialFile(target, bytes);
+    // QTemporaryFile creates the file with mode 0600, so other users cannot read the content before
+    // the final permissions are set.
     QTemporaryFile file(target + u".XXXXXX"_s);
-    const bool keepsMode = exists && permissions != kPrivateFile;
+    const bool keepsExistingPermissions = exists && permissions != kPrivateFileMode;
     if (!file.open() || file.write(bytes) != bytes.size() ||
-        !file.setPermissions(keepsMode ? QFileInfo(target).permissions() : permissions) ||
+        !file.setPermissions(keepsExistingPermissions ? QFileInfo(target).permissions()
+                                                      : permissions) ||
         !file.flush())
         return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
     if (exists && ::geteuid() == 0 &&
-        ::fchown(file.handle(), existing.st_uid, existing.st_gid) != 0)
+        ::fchown(file.handle(), existingFileStatus.st_uid, existingFileStatus.st_gid) != 0)
         return writeError(path);
     file.close();
     if (std::rename(QFile::encodeName(file.fileName()).constData(),
@@ -115,15 +119,17 @@ Result<> writeFile(const QString &path, const QByteArray &bytes,
 Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes)
 {
     const QString target = resolveSymlinks(path);
-    const bool isFile = !isSystemPath(target) && QFileInfo(target).isFile();
-    const bool needsCopy = isFile && readFile(target).value_or(QByteArray()) != bytes;
-    if (needsCopy) {
+    const bool isFile = !isDevOrProcPath(target) && QFileInfo(target).isFile();
+    const bool needsBackupCopy = isFile && readFile(target).value_or(QByteArray()) != bytes;
+    if (needsBackupCopy) {
         QFile::remove(target + kBackupCopySuffix);
         if (QFile existingFile(target); !existingFile.copy(target + kBackupCopySuffix))
             return fail(Text::tr("cannot be written: %1").arg(existingFile.errorString()),
                         target + kBackupCopySuffix);
     }
-    return writeFile(target, bytes, kPublicFile).map([needsCopy] { return needsCopy; });
+    return writeFile(target, bytes, kPublicFileMode).map([needsBackupCopy] {
+        return needsBackupCopy;
+    });
 }
 
 } // namespace das

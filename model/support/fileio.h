@@ -14,10 +14,10 @@ namespace das {
 
 /// The maximum size in bytes of a file that is read into memory. It is far larger than any
 /// configuration file or jar.
-inline constexpr qint64 kMaxFileLength = 64LL * 1024 * 1024;
+inline constexpr qint64 kMaxFileSizeBytes = 64LL * 1024 * 1024;
 
 /// Returns the whole content of a file or pipe. Fails if it cannot be read or is longer than
-/// kMaxFileLength.
+/// kMaxFileSizeBytes.
 Result<QByteArray> readFile(const QString &path);
 
 /// Works like readFile(), but fails if `path` is not a regular file, so it cannot block on a pipe.
@@ -27,7 +27,7 @@ Result<QByteArray> readRegularFile(const QString &path);
 /// links are followed, and devices and pipes are written directly. Fails if writing fails.
 ///
 /// A new file gets `permissions`. An existing file keeps its mode, unless `permissions` is
-/// kPrivateFile, and keeps its owner if the process runs as root.
+/// kPrivateFileMode, and keeps its owner if the process runs as root.
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions);
 
@@ -39,10 +39,10 @@ inline const QString kBackupCopySuffix = u"~"_s;
 Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes);
 
 /// File mode 0600, for files that contain passwords.
-inline constexpr QFileDevice::Permissions kPrivateFile =
+inline constexpr QFileDevice::Permissions kPrivateFileMode =
     QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 /// File mode 0644, for files that everyone may read.
-inline constexpr QFileDevice::Permissions kPublicFile =
-    kPrivateFile | QFileDevice::ReadGroup | QFileDevice::ReadOther;
+inline constexpr QFileDevice::Permissions kPublicFileMode =
+    kPrivateFileMode | QFileDevice::ReadGroup | QFileDevice::ReadOther;
 
 } // namespace das

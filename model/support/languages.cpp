@@ -19,7 +19,7 @@ namespace {
 
 thread_local int t_englishScopeDepth = 0;
 
-/// Translates the application's own texts, unless an EnglishTexts object exists in this thread.
+/// Translates the application's own texts, unless an EnglishTextScope object exists in this thread.
 class Translator : public QTranslator {
 public:
     explicit Translator(BidiIsolation isolation, QObject *parent)
@@ -58,33 +58,33 @@ void replaceTranslator(const QString &name, QTranslator *translator, bool isLoad
 }
 
 /// Returns 2 if the locales match exactly, 1 if only their territories differ, and 0 otherwise.
-int matchScore(const QLocale &supportedLocale, const QLocale &wanted)
+int localeMatchScore(const QLocale &supportedLocale, const QLocale &preferredLocale)
 {
-    if (supportedLocale.language() != wanted.language() ||
-        supportedLocale.script() != wanted.script())
+    if (supportedLocale.language() != preferredLocale.language() ||
+        supportedLocale.script() != preferredLocale.script())
         return 0;
-    return supportedLocale.territory() == wanted.territory() ? 2 : 1;
+    return supportedLocale.territory() == preferredLocale.territory() ? 2 : 1;
 }
 
 } // namespace
 
 const QList<Language> &languages()
 {
-    static const QList<Language> supported{
+    static const QList<Language> supportedLanguages{
         {u"de"_s, u"Deutsch"_s}, {u"en"_s, u"English"_s},
         {u"es"_s, u"Español"_s}, {u"pt_BR"_s, u"Português (Brasil)"_s},
         {u"ar"_s, u"العربية"_s}, {u"zh_CN"_s, u"简体中文"_s},
     };
-    return supported;
+    return supportedLanguages;
 }
 
-QString languageFor(const QStringList &wanted)
+QString bestSupportedLanguage(const QStringList &preferredLocales)
 {
-    for (const QString &name : wanted) {
+    for (const QString &name : preferredLocales) {
         QString bestLanguageCode;
         int bestScore = 0;
         for (const Language &language : languages()) {
-            const int score = matchScore(QLocale(language.code), QLocale(name));
+            const int score = localeMatchScore(QLocale(language.code), QLocale(name));
             if (score > bestScore) {
                 bestLanguageCode = language.code;
                 bestScore = score;
@@ -101,15 +101,15 @@ void useLanguage(const QString &code, BidiIsolation isolation)
     initTranslations();
     const QLocale locale(code);
     const QLocale systemLocale = QLocale::system();
-    QLocale::setDefault(matchScore(locale, systemLocale) > 0 ? systemLocale : locale);
+    QLocale::setDefault(localeMatchScore(locale, systemLocale) > 0 ? systemLocale : locale);
 
     QCoreApplication *application = QCoreApplication::instance();
     auto *qtTranslator = new QTranslator(application);
     replaceTranslator(u"qtTexts"_s, qtTranslator,
                       qtTranslator->load(u"qtbase_"_s + code,
                                          QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
-    // The translator that is installed last is searched first. A text without a translation thus
-    // falls back to the English file, which has the plural forms ("1 node", not "1 nodes").
+    // Install the English translation before the chosen language, so that Qt uses it as the
+    // fallback. Untranslated texts then still get correct plurals ("1 node", not "1 nodes").
     auto *englishPluralTranslator = new Translator(BidiIsolation::Off, application);
     replaceTranslator(u"englishPlurals"_s, englishPluralTranslator,
                       englishPluralTranslator->load(u":/das/das-setup_en.qm"_s));
@@ -120,12 +120,12 @@ void useLanguage(const QString &code, BidiIsolation isolation)
                       applicationTranslator->load(u":/das/das-setup_"_s + code + u".qm"_s));
 }
 
-EnglishTexts::EnglishTexts()
+EnglishTextScope::EnglishTextScope()
 {
     ++t_englishScopeDepth;
 }
 
-EnglishTexts::~EnglishTexts()
+EnglishTextScope::~EnglishTextScope()
 {
     --t_englishScopeDepth;
 }

@@ -14,9 +14,9 @@ struct Language {
 /// languages.cpp and create translations/das-setup_<code>.ts.
 const QList<Language> &languages();
 
-/// Returns the code of the supported language that best matches `wanted`, or "en" if none matches.
-/// `wanted` lists locale names, such as "de-CH" or "C", in order of preference.
-QString languageFor(const QStringList &wanted);
+/// Returns the code of the supported language that best matches `preferredLocales`, or "en" if none
+/// matches. `preferredLocales` lists locale names, such as "de-CH" or "C", in order of preference.
+QString bestSupportedLanguage(const QStringList &preferredLocales);
 
 /// Controls whether the %1 arguments of translated texts are wrapped in bidirectional isolates.
 enum class BidiIsolation { Off, On };
@@ -29,11 +29,11 @@ void useLanguage(const QString &code, BidiIsolation isolation = BidiIsolation::O
 
 /// Disables translation in the current thread for the lifetime of the object. Generated files use
 /// it so that their content does not depend on the user's language.
-class EnglishTexts {
+class EnglishTextScope {
 public:
-    EnglishTexts();
-    ~EnglishTexts();
-    Q_DISABLE_COPY_MOVE(EnglishTexts)
+    EnglishTextScope();
+    ~EnglishTextScope();
+    Q_DISABLE_COPY_MOVE(EnglishTextScope)
 };
 
 } // namespace das

@@ -18,7 +18,7 @@ constexpr bool isPrintableAscii(QChar c)
 
 } // namespace
 
-bool changesDisplay(QChar c)
+bool isControlOrBidiCharacter(QChar c)
 {
     const char16_t codeUnit = c.unicode();
     if (isPrintableAscii(c))
@@ -33,32 +33,33 @@ bool changesDisplay(QChar c)
 QString oneLine(QString text)
 {
     std::ranges::replace_if(
-        text, [](QChar c) { return changesDisplay(c) && c != u'\t'; }, u' ');
+        text, [](QChar c) { return isControlOrBidiCharacter(c) && c != u'\t'; }, u' ');
     return text;
 }
 
-QString sanitizedLines(QString text)
+QString terminalSafeText(QString text)
 {
-    const auto endsLine = [&text](qsizetype i) {
+    const auto isLineEndingAt = [&text](qsizetype i) {
         return text.at(i) == u'\n' ||
                (text.at(i) == u'\r' && i + 1 < text.size() && text.at(i + 1) == u'\n');
     };
     for (qsizetype i = 0; i < text.size(); ++i) {
         const QChar c = text.at(i);
-        if (!isPrintableAscii(c) && changesDisplay(c) && c != u'\t' && !endsLine(i))
+        if (!isPrintableAscii(c) && isControlOrBidiCharacter(c) && c != u'\t' && !isLineEndingAt(i))
             text[i] = QChar::ReplacementCharacter;
     }
     return text;
 }
 
-QByteArray sanitizedJson(const QByteArray &json)
+QByteArray terminalSafeJson(const QByteArray &json)
 {
     const QString text = QString::fromUtf8(json);
     QString escapedJson;
     escapedJson.reserve(text.size());
     for (const QChar c : text) {
-        // Keep raw newlines: they only format the JSON, as those in strings are already escaped.
-        if (changesDisplay(c) && c != u'\n')
+        // Do not escape newlines. In valid JSON, a raw newline can only be whitespace between
+        // values.
+        if (isControlOrBidiCharacter(c) && c != u'\n')
             escapedJson += u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QChar(u'0'));
         else
             escapedJson += c;
@@ -66,7 +67,7 @@ QByteArray sanitizedJson(const QByteArray &json)
     return escapedJson.toUtf8();
 }
 
-QString joinFirstNames(const QStringList &names, qsizetype maxCount)
+QString joinNamesUpTo(const QStringList &names, qsizetype maxCount)
 {
     const QString listedNames = names.mid(0, maxCount).join(u", "_s);
     return names.size() <= maxCount

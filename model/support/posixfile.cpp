@@ -25,18 +25,18 @@ namespace das {
 
 namespace {
 
-constexpr mode_t kModeBits = 07777;
+constexpr mode_t kPermissionBitsMask = 07777;
 
 /// Owns a file descriptor and closes it on destruction.
-class Descriptor {
+class FileDescriptor {
 public:
-    explicit Descriptor(int descriptor) : m_descriptor(descriptor) {}
-    ~Descriptor()
+    explicit FileDescriptor(int descriptor) : m_descriptor(descriptor) {}
+    ~FileDescriptor()
     {
         if (m_descriptor >= 0)
             ::close(m_descriptor);
     }
-    Q_DISABLE_COPY_MOVE(Descriptor)
+    Q_DISABLE_COPY_MOVE(FileDescriptor)
 
     operator int() const { return m_descriptor; }
     /// Closes the file and returns false on failure. Check the result after writing, because a
@@ -52,19 +52,19 @@ std::string nativePath(const QString &path)
     return QFile::encodeName(path).toStdString();
 }
 
-QString cannotReadText()
+QString readErrorPrefix()
 {
     return Text::tr("cannot be read");
 }
 
-QString cannotWriteText()
+QString writeErrorPrefix()
 {
     return Text::tr("cannot be written");
 }
 
 /// Copies extended attributes, such as ACLs and security labels, and ignores errors. ACLs are
 /// skipped if `mode` grants nothing to group and others, because the file must stay private.
-void copyAttributes(int from, int to, mode_t mode)
+void copyExtendedAttributes(int from, int to, mode_t mode)
 {
     constexpr QByteArrayView kAclPrefix = "system.posix_acl_";
     const ssize_t size = ::flistxattr(from, nullptr, 0);
@@ -85,17 +85,18 @@ void copyAttributes(int from, int to, mode_t mode)
     }
 }
 
-/// Gives `file` the owner and group in `reference`. As with `cp -p`, lacking the permission to
-/// change the owner is not an error.
-Result<> setOwner(int file, const QString &path, const struct stat &reference)
+/// Gives `file` the owner and group in `referenceStatus`. As with `cp -p`, lacking the permission
+/// to change the owner is not an error.
+Result<> setOwner(int file, const QString &path, const struct stat &referenceStatus)
 {
-    struct stat currentStatus {};
-    if (::fstat(file, &currentStatus) != 0)
-        return systemFailure(cannotWriteText(), path, errno);
-    if ((currentStatus.st_uid == reference.st_uid && currentStatus.st_gid == reference.st_gid) ||
-        ::fchown(file, reference.st_uid, reference.st_gid) == 0 || errno == EPERM)
+    struct stat fileStatus {};
+    if (::fstat(file, &fileStatus) != 0)
+        return systemCallError(writeErrorPrefix(), path, errno);
+    if ((fileStatus.st_uid == referenceStatus.st_uid &&
+         fileStatus.st_gid == referenceStatus.st_gid) ||
+        ::fchown(file, referenceStatus.st_uid, referenceStatus.st_gid) == 0 || errno == EPERM)
         return {};
-    return systemFailure(cannotWriteText(), path, errno);
+    return systemCallError(writeErrorPrefix(), path, errno);
 }
 
 Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
@@ -105,36 +106,37 @@ Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
         const ssize_t count =
             ::write(file, bytes.constData() + bytesWritten, size_t(bytes.size() - bytesWritten));
         if (count < 0 && errno != EINTR)
-            return systemFailure(cannotWriteText(), path, errno);
+            return systemCallError(writeErrorPrefix(), path, errno);
         bytesWritten += std::max<ssize_t>(count, 0);
     }
     return {};
 }
 
-/// Creates the file `to` with the content `bytes`. Its owner is taken from `reference`, the
+/// Creates the file `to` with the content `bytes`. Its owner is taken from `referenceStatus`, the
 /// fstat() result of the open file `from`, and its extended attributes are copied from `from`.
-Result<> createFileFrom(const Descriptor &from, const struct stat &reference, mode_t mode,
-                        const QString &to, const QByteArray &bytes, bool copiesTimes)
+Result<> createFileWithMetadata(const FileDescriptor &from, const struct stat &referenceStatus,
+                                mode_t mode, const QString &to, const QByteArray &bytes,
+                                bool shouldCopyTimestamps)
 {
-    Descriptor file(
+    FileDescriptor file(
         ::open(nativePath(to).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
     if (file < 0)
-        return systemFailure(cannotWriteText(), to, errno);
+        return systemCallError(writeErrorPrefix(), to, errno);
     if (const Result<> writeResult = writeAll(file, to, bytes); !writeResult)
         return writeResult;
-    if (const Result<> ownerResult = setOwner(file, to, reference); !ownerResult)
+    if (const Result<> ownerResult = setOwner(file, to, referenceStatus); !ownerResult)
         return ownerResult;
-    copyAttributes(from, file, mode);
-    const std::array times{reference.st_atim, reference.st_mtim};
-    if (::fchmod(file, mode & kModeBits) != 0 ||
-        (copiesTimes && ::futimens(file, times.data()) != 0) || !file.close())
-        return systemFailure(cannotWriteText(), to, errno);
+    copyExtendedAttributes(from, file, mode);
+    const std::array timestamps{referenceStatus.st_atim, referenceStatus.st_mtim};
+    if (::fchmod(file, mode & kPermissionBitsMask) != 0 ||
+        (shouldCopyTimestamps && ::futimens(file, timestamps.data()) != 0) || !file.close())
+        return systemCallError(writeErrorPrefix(), to, errno);
     return {};
 }
 
 } // namespace
 
-tl::unexpected<Error> systemFailure(const QString &messagePrefix, const QString &path, int error)
+tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error)
 {
     return fail(messagePrefix + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
 }
@@ -146,7 +148,7 @@ Result<std::optional<struct stat>> statusOf(const QString &path)
         return status;
     if (errno == ENOENT || errno == ENOTDIR)
         return std::nullopt;
-    return systemFailure(cannotReadText(), path, errno);
+    return systemCallError(readErrorPrefix(), path, errno);
 }
 
 Result<QString> realPathOf(const QString &path)
@@ -158,7 +160,7 @@ Result<QString> realPathOf(const QString &path)
     const int error = errno;
     const QFileInfo info(path);
     if (error != ENOENT || info.isSymLink() || info.path() == path)
-        return systemFailure(cannotReadText(), path, error);
+        return systemCallError(readErrorPrefix(), path, error);
     const Result<QString> folder = realPathOf(info.path());
     if (!folder)
         return folder;
@@ -167,27 +169,27 @@ Result<QString> realPathOf(const QString &path)
 
 Result<> copyFile(const QString &from, const QString &to)
 {
-    const Descriptor source(::open(nativePath(from).c_str(), O_RDONLY | O_CLOEXEC));
+    const FileDescriptor source(::open(nativePath(from).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
-        return systemFailure(cannotReadText(), from, errno);
+        return systemCallError(readErrorPrefix(), from, errno);
     QFile file;
     if (!file.open(source, QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return fail(cannotReadText(), from);
+        return fail(readErrorPrefix(), from);
     const QByteArray bytes = file.readAll();
     if (bytes.size() != status.st_size)
         return fail(Text::tr("was changed while it was read; try again"), from);
-    return createFileFrom(source, status, status.st_mode, to, bytes, true);
+    return createFileWithMetadata(source, status, status.st_mode, to, bytes, true);
 }
 
-Result<> writeFileLike(const QString &reference, int mode, const QString &to,
-                       const QByteArray &bytes)
+Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QString &to,
+                               const QByteArray &bytes)
 {
-    const Descriptor source(::open(nativePath(reference).c_str(), O_RDONLY | O_CLOEXEC));
+    const FileDescriptor source(::open(nativePath(referencePath).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
-        return systemFailure(cannotReadText(), reference, errno);
-    return createFileFrom(source, status, mode_t(mode), to, bytes, false);
+        return systemCallError(readErrorPrefix(), referencePath, errno);
+    return createFileWithMetadata(source, status, mode_t(mode), to, bytes, false);
 }
 
 Result<> makeFolders(const QString &folder, const QString &root, int mode)
@@ -199,31 +201,32 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
         return parentResult;
     struct stat rootStatus {};
     if (::stat(nativePath(root).c_str(), &rootStatus) != 0)
-        return systemFailure(cannotReadText(), root, errno);
+        return systemCallError(readErrorPrefix(), root, errno);
     if (::mkdir(nativePath(folder).c_str(), 0700) != 0)
-        return systemFailure(cannotWriteText(), folder, errno);
-    const Descriptor newFolder(
+        return systemCallError(writeErrorPrefix(), folder, errno);
+    const FileDescriptor newFolderDescriptor(
         ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (newFolder < 0)
-        return systemFailure(cannotWriteText(), folder, errno);
-    if (const Result<> ownerResult = setOwner(newFolder, folder, rootStatus); !ownerResult)
+    if (newFolderDescriptor < 0)
+        return systemCallError(writeErrorPrefix(), folder, errno);
+    if (const Result<> ownerResult = setOwner(newFolderDescriptor, folder, rootStatus);
+        !ownerResult)
         return ownerResult;
-    if (::fchmod(newFolder, mode_t(mode)) != 0)
-        return systemFailure(cannotWriteText(), folder, errno);
+    if (::fchmod(newFolderDescriptor, mode_t(mode)) != 0)
+        return systemCallError(writeErrorPrefix(), folder, errno);
     return {};
 }
 
 Result<> renameFile(const QString &from, const QString &to)
 {
     if (std::rename(nativePath(from).c_str(), nativePath(to).c_str()) != 0)
-        return systemFailure(Text::tr("cannot be replaced"), to, errno);
+        return systemCallError(Text::tr("cannot be replaced"), to, errno);
     return {};
 }
 
 Result<> removeFile(const QString &path)
 {
     if (::unlink(nativePath(path).c_str()) != 0 && errno != ENOENT && errno != ENOTDIR)
-        return systemFailure(Text::tr("cannot be removed"), path, errno);
+        return systemCallError(Text::tr("cannot be removed"), path, errno);
     return {};
 }
 
@@ -236,10 +239,10 @@ Result<> syncFileSystems(const QStringList &folders)
             syncedDevices.contains(status.st_dev))
             continue;
         syncedDevices.insert(status.st_dev);
-        const Descriptor folderDescriptor(
+        const FileDescriptor folderDescriptor(
             ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (folderDescriptor < 0 || ::syncfs(folderDescriptor) != 0)
-            return systemFailure(cannotWriteText(), folder, errno);
+            return systemCallError(writeErrorPrefix(), folder, errno);
     }
     return {};
 }

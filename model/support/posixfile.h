@@ -19,7 +19,7 @@ namespace das {
 
 /// Returns the error for a system call on `path` that failed with the errno value `error`. The
 /// message starts with `messagePrefix`, such as "cannot be written".
-tl::unexpected<Error> systemFailure(const QString &messagePrefix, const QString &path, int error);
+tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error);
 
 /// Returns the result of lstat(), or std::nullopt if the file does not exist.
 Result<std::optional<struct stat>> statusOf(const QString &path);
@@ -32,10 +32,10 @@ Result<QString> realPathOf(const QString &path);
 /// the size of `from` changes while it is read.
 Result<> copyFile(const QString &from, const QString &to);
 
-/// Creates the file `to` with the owner and extended attributes of the file `reference`. ACLs are
-/// not copied if `mode` makes the file private. Fails if `to` exists.
-Result<> writeFileLike(const QString &reference, int mode, const QString &to,
-                       const QByteArray &bytes);
+/// Creates the file `to` with the owner and extended attributes of the file `referencePath`. ACLs
+/// are not copied if `mode` makes the file private. Fails if `to` exists.
+Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QString &to,
+                               const QByteArray &bytes);
 
 /// The mode of folders that contain passwords.
 inline constexpr int kPrivateFolderMode = 0700;

@@ -31,7 +31,7 @@ qint64 readServerPid(const QString &pidFile)
     return isServer ? processId : 0;
 }
 
-void waitForEnd(QProcess &process, const CancelCheck &isCancelled)
+void waitForExitOrCancel(QProcess &process, const CancelCheck &isCancelled)
 {
     constexpr int kPollIntervalMs = 100;
     while (!process.waitForFinished(kPollIntervalMs) && process.state() != QProcess::NotRunning) {

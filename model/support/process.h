@@ -14,6 +14,6 @@ namespace das {
 qint64 readServerPid(const QString &pidFile);
 
 /// Blocks until `process` has finished, and kills it if `isCancelled` returns true.
-void waitForEnd(QProcess &process, const CancelCheck &isCancelled);
+void waitForExitOrCancel(QProcess &process, const CancelCheck &isCancelled);
 
 } // namespace das

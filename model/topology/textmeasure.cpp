@@ -52,7 +52,8 @@ qreal emsOf(QStringView grapheme, bool bold)
 
 bool isUndrawable(QChar character)
 {
-    return (changesDisplay(character) && !isIsolate(character)) || character.unicode() >= 0xfffe;
+    return (isControlOrBidiCharacter(character) && !isIsolate(character)) ||
+           character.unicode() >= 0xfffe;
 }
 
 } // namespace

@@ -12,29 +12,29 @@ namespace {
 
 /// Returns the best jar of `kind` found on this computer, or nullptr if there is none. An SVNKit
 /// jar qualifies only if it is an OSGi bundle.
-const JarSurvey *findLocalJar(const RuleInput &input, JarKind kind)
+const JarInfo *findLocalJar(const RuleInput &input, JarKind kind)
 {
-    const QList<JarSurvey> &jars = input.packs.jars.discovered;
-    const auto found = std::ranges::find_if(jars, [kind](const JarSurvey &jar) {
-        return jar.kind == kind && (jar.isBundle || kind != JarKind::SvnKit);
+    const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
+    const auto found = std::ranges::find_if(jars, [kind](const JarInfo &jar) {
+        return jar.kind == kind && (jar.isOsgiBundle || kind != JarKind::SvnKit);
     });
     return found == jars.end() ? nullptr : &*found;
 }
 
-const JarSurvey *findLocalDriver(const RuleInput &input, const DatabaseType &type)
+const JarInfo *findLocalDriver(const RuleInput &input, const DatabaseType &type)
 {
     if (isMySql(type))
         return findLocalJar(input, JarKind::ConnectorJ);
-    const QList<JarSurvey> &jars = input.packs.jars.discovered;
-    const auto found = std::ranges::find(jars, QString(type.download.name), &JarSurvey::name);
+    const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
+    const auto found = std::ranges::find(jars, QString(type.download.name), &JarInfo::name);
     return found == jars.end() ? nullptr : &*found;
 }
 
 void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections) {
-        const JarSurvey jar = input.jar(connection.driverJar);
-        if (isMySql(*connection.type) && jar.wasRead && jar.kind != JarKind::ConnectorJ &&
+        const JarInfo jar = input.jar(connection.driverJar);
+        if (isMySql(*connection.type) && jar.wasManifestRead && jar.kind != JarKind::ConnectorJ &&
             jar.kind != JarKind::MariaDbDriver)
             issues.add(connectionKey(connection, "driverJar"_L1),
                        Text::tr("%1 is not a MySQL driver").arg(jar.name()),
@@ -49,8 +49,8 @@ void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
         return;
     for (const QString &path : input.plan.deploymentSync.clientJars) {
-        const JarSurvey jar = input.jar(path);
-        if (isSvnKitBundle(path) && jar.wasRead && !jar.isBundle)
+        const JarInfo jar = input.jar(path);
+        if (isSvnKitBundle(path) && jar.wasManifestRead && !jar.isOsgiBundle)
             issues.add(
                 u"deploymentSync/clientJars"_s,
                 Text::tr("%1 is not an OSGi bundle, so the servers ignore it").arg(jar.name()), {},
@@ -64,7 +64,7 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
 {
     const auto check = [&](const QString &planKey, const QString &path, const Fix &fix) {
         const auto jar = input.packs.jars.inPlan.constFind(path);
-        if (!path.isEmpty() && jar != input.packs.jars.inPlan.constEnd() && !jar->wasRead)
+        if (!path.isEmpty() && jar != input.packs.jars.inPlan.constEnd() && !jar->wasManifestRead)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), fix);
     };
@@ -88,7 +88,7 @@ constexpr Rule kJarRules[] = {
 
 Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
 {
-    const JarSurvey *jar = findLocalDriver(input, *connection.type);
+    const JarInfo *jar = findLocalDriver(input, *connection.type);
     if (jar == nullptr) {
         const JarSource &source = connection.type->download;
         return manualFix(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
@@ -110,12 +110,12 @@ Fix svnClientFix(const RuleInput &input)
 {
     QStringList jars;
     for (const JarKind kind : {JarKind::SvnKit, JarKind::Trilead}) {
-        if (const JarSurvey *jar = findLocalJar(input, kind))
+        if (const JarInfo *jar = findLocalJar(input, kind))
             jars.append(jar->path);
     }
-    const QList<JarSurvey> &localJars = input.packs.jars.discovered;
+    const QList<JarInfo> &localJars = input.packs.jars.discoveredJars;
     for (const JarSource &missingJar : missingSvnJars(jars)) {
-        const auto found = std::ranges::find(localJars, QString(missingJar.name), &JarSurvey::name);
+        const auto found = std::ranges::find(localJars, QString(missingJar.name), &JarInfo::name);
         if (found == localJars.end())
             return manualFix(
                 Text::tr("Get them with \"Download jars\", or with bundle --fetch-jars"));

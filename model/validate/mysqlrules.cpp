@@ -20,7 +20,7 @@ struct ConnectionContext {
     const DatabaseConnection &connection;
     Issues &issues;
 
-    JarSurvey driver() const { return input.jar(connection.driverJar); }
+    JarInfo driver() const { return input.jar(connection.driverJar); }
     void addIssue(QLatin1StringView settingKey, const QString &message, const QString &detail,
                   Fix fix) const
     {
@@ -315,7 +315,7 @@ bool usesMariaDbDriver(const ConnectionContext &context)
 
 void checkMariaDbDriverVersion(const ConnectionContext &context)
 {
-    const JarSurvey jar = context.driver();
+    const JarInfo jar = context.driver();
     if (!usesMariaDbDriver(context) || !isUnsupportedMariaDbDriver(jar.version))
         return;
     context.addIssue(
@@ -397,7 +397,7 @@ void checkDeprecatedDriverClass(const ConnectionContext &context)
 
 void checkDriverClassIsInJar(const ConnectionContext &context)
 {
-    const JarSurvey jar = context.driver();
+    const JarInfo jar = context.driver();
     const QString name = driverClassOf(context.connection, context.connection.url).trimmed();
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
     if ((jar.isOldConnectorJ() && name == kConnectorJ8Class) ||

@@ -79,10 +79,10 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        if (!pack.isHome() && !pack.survey.missing.isEmpty())
+        if (!pack.isHome() && !pack.survey.missingFiles.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 is missing in the product pack")
-                           .arg(summarizeNames(pack.survey.missing)),
+                           .arg(summarizeNames(pack.survey.missingFiles)),
                        Text::tr("The nodes need this file."),
                        manualFix(Text::tr("Use the original pack, as downloaded")));
 }
@@ -96,12 +96,12 @@ void checkHomeContainsProduct(const RuleInput &input, Issues &issues)
         if (home == input.packs.homes.constEnd())
             continue;
         const bool isOtherProduct = home->isUsable() && home->productId != input.plan.product;
-        if (home->isUsable() && !isOtherProduct && home->missing.isEmpty())
+        if (home->isUsable() && !isOtherProduct && home->missingFiles.isEmpty())
             continue;
         const QString reason =
             !home->isUsable() ? home->problem
             : isOtherProduct  ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
-                              : Text::tr("%1 is missing.").arg(summarizeNames(home->missing));
+                              : Text::tr("%1 is missing.").arg(summarizeNames(home->missingFiles));
         issues.add(nodeKey(i, "home"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
                        .arg(nodeLabel(input.plan, i), productTitleOf(input.plan.product)),
@@ -184,11 +184,11 @@ void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
         for (const InvalidDatasourceFile &copy : pack.survey.invalidDatasourceFiles)
             issues.add(
                 pack.planKey,
-                copy.repeated.isEmpty()
+                copy.duplicateDatasourceNames.isEmpty()
                     ? Text::tr("%1: the server also loads %2, which is not valid XML")
                           .arg(pack.name, copy.file)
                     : Text::tr("%1: the server also loads %2, which defines %3 again")
-                          .arg(pack.name, copy.file, summarizeNames(copy.repeated)),
+                          .arg(pack.name, copy.file, summarizeNames(copy.duplicateDatasourceNames)),
                 Text::tr("The server loads every *-datasources.xml in that folder, and no further "
                          "datasource after such an error."),
                 manualFix(Text::tr(
@@ -221,13 +221,13 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
         return;
     const auto startsFromProductPack = [&input](const NodePlan &node) {
         return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
-               input.packs.homes.value(node.home).edited.isEmpty();
+               input.packs.homes.value(node.home).editedFiles.isEmpty();
     };
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
         const bool isUsed = pack.isHome()
                                 ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
                                 : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
-        if (isUsed && pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
+        if (isUsed && pack.survey.editedFiles.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
@@ -242,7 +242,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
-        std::ranges::any_of(input.packs.homes, &PackSurvey::hasQuorum))
+        std::ranges::any_of(input.packs.homes, &PackSurvey::isQuorumEnabled))
         issues.add(
             u"cluster/domain"_s,
             Text::tr("The server that counts for the quorum is not in the plan"), {},
@@ -276,7 +276,7 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
             continue;
         if (first == nullptr)
             first = &pack;
-        else if (pack.survey.mail != first->survey.mail)
+        else if (pack.survey.mailSenderAndHost != first->survey.mailSenderAndHost)
             issues.add(pack.planKey,
                        Text::tr("%1 and %2 have different mail settings")
                            .arg(nodeLabel(input.plan, first->nodeIndex),
@@ -292,11 +292,11 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        if (pack.isHome() || (pack.survey.edited.isEmpty() && !pack.survey.containsNodeBundle))
+        if (pack.isHome() || (pack.survey.editedFiles.isEmpty() && !pack.survey.containsNodeBundle))
             continue;
-        const QString evidence = pack.survey.edited.isEmpty()
+        const QString evidence = pack.survey.editedFiles.isEmpty()
                                      ? Text::tr("it contains a das-setup folder")
-                                     : summarizeNames(pack.survey.edited);
+                                     : summarizeNames(pack.survey.editedFiles);
         issues.add(pack.planKey,
                    Text::tr("The product pack was configured before: %1").arg(evidence),
                    Text::tr("Every node would get these settings, unless the plan changes them."),
@@ -311,7 +311,7 @@ bool suppliesJarsToNode(const RuleInput &input, const InspectedPack &pack)
 {
     if (pack.isHome())
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
-               !pack.survey.edited.isEmpty();
+               !pack.survey.editedFiles.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
         return !input.packs.homes.contains(node.filesPath()) && node.templateNodeId.isEmpty();
     });
@@ -370,7 +370,8 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
     for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
         const std::vector<InspectedPack> packs = inspectedPacksOf(input);
         const auto missingDriverOf = [&](const InspectedPack &pack) {
-            const bool hasDriver = pack.survey.drivers.contains(connection.type->name);
+            const bool hasDriver =
+                pack.survey.driverJarByDatabaseType.contains(connection.type->name);
             return hasDriver ? QString() : QString(connection.type->title);
         };
         for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingDriverOf)) {
@@ -397,7 +398,7 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     const std::vector<InspectedPack> packs = inspectedPacksOf(input);
     const auto missingSvnJarsOf = [&](const InspectedPack &pack) {
-        return namesOf(missingSvnJars(jars + pack.survey.libraries)).join(u", "_s);
+        return jarFileNames(missingSvnJars(jars + pack.survey.installedJarNames)).join(u", "_s);
     };
     for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingSvnJarsOf)) {
         issues.add(group.planKey(u"deploymentSync/clientJars"_s),

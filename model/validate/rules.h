@@ -48,7 +48,7 @@ struct RuleInput {
     bool hasInspectedPacks() const;
     /// Returns the properties of the jar at `path`. If the jar has not been inspected, the
     /// properties are inferred from its file name.
-    JarSurvey jar(const QString &path) const;
+    JarInfo jar(const QString &path) const;
 };
 
 /// Returns a fix that selects a suitable JDBC driver found on this computer. If there is none, the

@@ -33,7 +33,7 @@ QString summarizeNames(const QStringList &names)
 {
     // Exactly four names are listed in full, because "and 1 more" is no shorter than the fourth
     // name.
-    return joinFirstNames(names, names.size() == 4 ? 4 : 3);
+    return joinNamesUpTo(names, names.size() == 4 ? 4 : 3);
 }
 
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply)

@@ -34,7 +34,7 @@ void addIssueForHomes(const RuleInput &input, Issues &issues, Predicate isAffect
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForHomes(
-        input, issues, [](const PackSurvey &home) { return home.hasStockAdminPassword; },
+        input, issues, [](const PackSurvey &home) { return home.hasDefaultAdminPassword; },
         Text::tr("The administrator still has the default password, admin: %1"),
         Text::tr("Anyone could sign in to the management console."),
         Text::tr("Before the first start, change it in AdminUser of user-mgt.xml on all nodes; "
@@ -62,7 +62,7 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
         input, issues,
         [](const PackSurvey &home) {
             const bool isReportedAsDefaultKey = home.certificate && home.certificate->isStock;
-            return home.hasStockKeyPassword && !isReportedAsDefaultKey;
+            return home.hasDefaultKeystorePassword && !isReportedAsDefaultKey;
         },
         Text::tr("The keystore still has the default password, wso2carbon: %1"),
         Text::tr("Only the file permissions protect the key."), keyReplacementInstruction());

@@ -165,7 +165,7 @@ void checkIncompleteSvnJars(const RuleInput &input, Issues &issues)
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     if (!usesSvn(input) || jars.isEmpty() || input.hasInspectedPacks())
         return;
-    if (const QStringList missing = namesOf(missingSvnJars(jars)); !missing.isEmpty())
+    if (const QStringList missing = jarFileNames(missingSvnJars(jars)); !missing.isEmpty())
         issues.add(u"deploymentSync/clientJars"_s, Text::tr("The SVN client libraries are missing"),
                    missing.join(u", "_s), svnClientFix(input));
 }

@@ -15,7 +15,7 @@ namespace {
 /// noncharacters U+FFFE and U+FFFF, which XML forbids.
 bool isControlCharacter(QChar c)
 {
-    return changesDisplay(c) || c.unicode() >= 0xfffe;
+    return isControlOrBidiCharacter(c) || c.unicode() >= 0xfffe;
 }
 
 /// Calls `visit(planKey, text)` for every free-text value of the plan, including

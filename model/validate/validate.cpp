@@ -83,10 +83,10 @@ void Issues::removeIssuesHiddenByIpv6()
         [&](const Issue &issue) { return ipv6Keys.contains(issue.where) && !isIpv6(issue); });
 }
 
-JarSurvey RuleInput::jar(const QString &path) const
+JarInfo RuleInput::jar(const QString &path) const
 {
     const auto found = packs.jars.inPlan.constFind(path);
-    return found == packs.jars.inPlan.constEnd() ? surveyJarName(path) : *found;
+    return found == packs.jars.inPlan.constEnd() ? identifyJarByFileName(path) : *found;
 }
 
 bool RuleInput::hasInspectedPacks() const

@@ -80,7 +80,7 @@ Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProf
         return tl::unexpected(recognised.error());
     const QString place = pack.describe(u"bin/version.txt"_s);
     if (recognised->profile == nullptr)
-        return Error{recognised->reason, place};
+        return Error{recognised->errorMessage, place};
     if (recognised->profile->id != profile.id)
         return Error{
             Text::tr("the pack is %1, but the plan is for %2; choose another pack or product")
@@ -126,7 +126,7 @@ bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &prof
         const bool isOwn = start.path == start.node.snapshot ||
                            (start.path == start.node.home &&
                             writtenFiles(start.path).value_or(QList<WrittenFile>()).isEmpty());
-        return isOwn && isConfigured(start.path, profile);
+        return isOwn && hasEditedSettings(start.path, profile);
     });
 }
 

@@ -31,7 +31,7 @@ Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan pla
         node.snapshot = own + u'/' + QString(node.id).replace(u'/', u'-') + kSnapshotSuffix;
         folder.mkpath(own); // where that fails, writing fails and says why
         const Result<> copied = readFile(source).and_then([&](const QByteArray &bytes) {
-            return writeFile(folder.filePath(node.snapshot), bytes, kPrivateFile);
+            return writeFile(folder.filePath(node.snapshot), bytes, kPrivateFileMode);
         });
         if (!copied)
             return tl::unexpected(copied.error());

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 class TestAnsibleCommand : public QObject {
     Q_OBJECT
@@ -26,14 +26,15 @@ class TestAnsibleCommand : public QObject {
 private slots:
     void initTestCase()
     {
-        QCOMPARE(runVerb({u"sample"_s, u"--out"_s, path(u"sample"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}).exitCode,
+                 int(ExitDone));
     }
 
     void passwords_are_neither_needed_nor_written()
     {
         const QByteArray passwords[] = {"mysql-Passw0rd-7f3a", "svn-Passw0rd-91c2"};
         const auto write = [this] {
-            return runVerb(
+            return runCliCommand(
                 {u"ansible"_s, path(u"sample/sample.dasplan"_s), u"--out"_s, path(u"out"_s)});
         };
         const CliRun without = write();
@@ -65,8 +66,8 @@ private slots:
     {
         QByteArray plan = readFile(path(u"sample/sample.dasplan"_s)).value();
         plan.replace("\"cluster\": {", "\"cluster\": { \"secureVault\": true,");
-        QVERIFY_OK(writeFile(path(u"sample/vault.dasplan"_s), plan, kPublicFile));
-        const CliRun refused = runVerb(
+        QVERIFY_OK(writeFile(path(u"sample/vault.dasplan"_s), plan, kPublicFileMode));
+        const CliRun refused = runCliCommand(
             {u"ansible"_s, path(u"sample/vault.dasplan"_s), u"--out"_s, path(u"vaulted"_s)});
         QCOMPARE(refused.exitCode, int(ExitUsage));
         QVERIFY2(refused.err.contains("cluster/secureVault"), refused.err.constData());
@@ -77,7 +78,7 @@ private slots:
     {
         const QByteArray before = qgetenv("PATH");
         qputenv("PATH", path(u"none"_s).toUtf8());
-        const CliRun missing = runVerb({u"rollout"_s, path(u"sample/sample.dasplan"_s)});
+        const CliRun missing = runCliCommand({u"rollout"_s, path(u"sample/sample.dasplan"_s)});
         qputenv("PATH", before);
         QCOMPARE(missing.exitCode, int(ExitUsage));
         QVERIFY2(missing.err.contains("apt install ansible-core"), missing.err.constData());
@@ -86,10 +87,10 @@ private slots:
     void invalid_calls_write_nothing()
     {
         test::samplePlanWithHomes(m_folder.path()); // names no pack that is there
-        const CliRun noPack = runVerb(
+        const CliRun noPack = runCliCommand(
             {u"ansible"_s, test::samplePlanFile(m_folder.path()), u"--out"_s, path(u"none"_s)});
         QCOMPARE(noPack.exitCode, int(ExitFailure));
-        QCOMPARE(runVerb({u"ansible"_s, path(u"sample/sample.dasplan"_s)}).exitCode,
+        QCOMPARE(runCliCommand({u"ansible"_s, path(u"sample/sample.dasplan"_s)}).exitCode,
                  int(ExitUsage));
         QVERIFY(!QFileInfo::exists(path(u"none"_s)));
     }

@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 class TestApplyCommand : public QObject {
     Q_OBJECT
@@ -49,7 +49,7 @@ private slots:
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(run.out.count("\nbackup: "), 7);
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
-        QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
     }
 
     void second_apply_changes_nothing()
@@ -65,7 +65,7 @@ private slots:
 
     void node_option_leaves_the_other_nodes_unchanged()
     {
-        QCOMPARE(runVerb({u"apply"_s, planFile(), u"--node"_s, u"indexer2"_s}).exitCode,
+        QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--node"_s, u"indexer2"_s}).exitCode,
                  int(ExitDone));
         QVERIFY(test::snapshotTree(home(u"indexer2"_s)) != stockOf(u"indexer2"_s));
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
@@ -87,7 +87,7 @@ private slots:
     void two_nodes_with_one_home_are_refused()
     {
         m_plan.nodes[1].home = m_plan.nodes[0].home;
-        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         const CliRun run = apply();
         QVERIFY(run.exitCode == ExitUsage || run.exitCode == ExitFailure);
         QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(apply().exitCode, int(ExitDone));
         const QString carbon = home(u"analyzer1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
-        QVERIFY_OK(writeFile(carbon, edited, kPublicFile));
+        QVERIFY_OK(writeFile(carbon, edited, kPublicFileMode));
         const test::Tree before = test::snapshotTree(homes());
 
         const CliRun refused = restore({});
@@ -133,9 +133,9 @@ private slots:
         m_plan.cluster.domain = u"another.domain"_s;
         const QByteArray second = planToJson(m_plan);
         const auto applied = [this](const QByteArray &plan) {
-            if (!writeFile(planFile(), plan, kPublicFile) || apply().exitCode != ExitDone)
+            if (!writeFile(planFile(), plan, kPublicFileMode) || apply().exitCode != ExitDone)
                 return test::Tree();
-            return test::withoutTimes(test::snapshotTree(homes()));
+            return test::withoutModificationTimes(test::snapshotTree(homes()));
         };
         const test::Tree fresh = applied(second);
         QCOMPARE(restore({}).exitCode, int(ExitDone));
@@ -143,11 +143,12 @@ private slots:
         const test::Tree one = applied(first);
         QVERIFY(!test::firstDifference(one, fresh).isEmpty());
         QCOMPARE(test::firstDifference(applied(second), fresh), QString());
-        QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         // Each write is a step back; the stock files are the last.
         QCOMPARE(restore({}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(test::withoutTimes(test::snapshotTree(homes())), one),
-                 QString());
+        QCOMPARE(
+            test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homes())), one),
+            QString());
         QCOMPARE(restore({}).exitCode, int(ExitDone));
         QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
     }
@@ -156,10 +157,10 @@ private slots:
     {
         const QString file = home(u"receiver1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
         QCOMPARE(apply().exitCode, int(ExitDone));
-        QVERIFY_OK(writeFile(file, readFile(file).value() + "<!-- by hand -->", kPublicFile));
+        QVERIFY_OK(writeFile(file, readFile(file).value() + "<!-- by hand -->", kPublicFileMode));
         for (const QString &domain : {u"second.domain"_s, u"third.domain"_s}) {
             m_plan.cluster.domain = domain;
-            QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
+            QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
             QCOMPARE(apply().exitCode, int(ExitDone));
             QVERIFY(readFile(file).value().contains(domain.toUtf8()));
             QVERIFY(readFile(file).value().endsWith("<!-- by hand -->"));
@@ -170,7 +171,8 @@ private slots:
     {
         const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
         const QString edited = home(u"indexer2"_s) + axis2;
-        QVERIFY_OK(writeFile(edited, readFile(edited).value() + "<!-- by hand -->", kPublicFile));
+        QVERIFY_OK(
+            writeFile(edited, readFile(edited).value() + "<!-- by hand -->", kPublicFileMode));
         // No file differs here, only what a folder holds.
         const QString sources = home(u"analyzer2"_s) + u"/repository/conf/datasources/"_s;
         QVERIFY(
@@ -191,7 +193,7 @@ private slots:
             call.append(home(u"n%1"_s.arg(call.size())));
             QVERIFY(QDir().rename(node.home, call.last()));
         }
-        const CliRun run = runVerb(call);
+        const CliRun run = runCliCommand(call);
         QVERIFY2(!run.err.contains("import.roles.unknown"), run.err.constData());
         const ClusterPlan found = planFromJson(run.out, {}).value();
         for (qsizetype i = 0; i < m_plan.nodes.size(); ++i)
@@ -200,23 +202,25 @@ private slots:
 
     void restore_refuses_the_plan_in_place_of_a_folder()
     {
-        QCOMPARE(runVerb({u"restore"_s, planFile()}).exitCode, int(ExitUsage));
+        QCOMPARE(runCliCommand({u"restore"_s, planFile()}).exitCode, int(ExitUsage));
     }
 
     void secure_vault_can_be_switched_off_again()
     {
         const QByteArray without = readFile(planFile()).value();
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree plain = test::withoutTimes(test::snapshotTree(homes()));
+        const test::Tree plain = test::withoutModificationTimes(test::snapshotTree(homes()));
         m_plan.cluster.secureVault = true;
-        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(apply().exitCode, int(ExitDone));
-        QVERIFY(!test::firstDifference(test::withoutTimes(test::snapshotTree(homes())), plain)
+        QVERIFY(!test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homes())),
+                                       plain)
                      .isEmpty());
-        QVERIFY_OK(writeFile(planFile(), without, kPublicFile));
+        QVERIFY_OK(writeFile(planFile(), without, kPublicFileMode));
         const CliRun run = apply();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(test::firstDifference(test::withoutTimes(test::snapshotTree(homes())), plain),
+        QCOMPARE(test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homes())),
+                                       plain),
                  QString());
     }
 
@@ -226,14 +230,14 @@ private slots:
         const test::Tree before = test::snapshotTree(homes());
         const QString copy =
             backupsOf(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
-        QVERIFY_OK(writeFile(copy, {}, kPublicFile));
+        QVERIFY_OK(writeFile(copy, {}, kPublicFileMode));
         const CliRun run = restore({});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains(copy.toUtf8() + ": is damaged"), run.err.constData());
-        QCOMPARE(test::firstDifference(test::withoutTimes(test::snapshotTree(homes())),
-                                       test::withoutTimes(before)),
+        QCOMPARE(test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homes())),
+                                       test::withoutModificationTimes(before)),
                  QString());
-        QCOMPARE(runVerb({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
     }
 
     void list_names_each_backup_and_its_state()
@@ -241,7 +245,8 @@ private slots:
         QCOMPARE(apply().exitCode, int(ExitDone));
         QCOMPARE(restore({}).exitCode, int(ExitDone));
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const CliRun run = runVerb({u"restore"_s, home(u"receiver1"_s), u"--list"_s, u"--json"_s});
+        const CliRun run =
+            runCliCommand({u"restore"_s, home(u"receiver1"_s), u"--list"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         const QJsonArray sets = QJsonDocument::fromJson(run.out).array();
         QCOMPARE(sets.size(), 2);
@@ -254,7 +259,7 @@ private slots:
     {
         const QString datasources =
             home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
-        QVERIFY(QFile::setPermissions(datasources, kPrivateFile));
+        QVERIFY(QFile::setPermissions(datasources, kPrivateFileMode));
         QCOMPARE(apply().exitCode, int(ExitDone));
         struct stat status {};
         const std::string name = QFile::encodeName(backupsOf(u"receiver1"_s).first()).toStdString();
@@ -314,14 +319,14 @@ private slots:
         QVERIFY_OK(writeFile(registry,
                              QByteArray(text).insert(text.lastIndexOf("</"),
                                                      "<parameter name=\"secretKey\">x</parameter>"),
-                             kPublicFile));
+                             kPublicFileMode));
         QCOMPARE(apply().exitCode, int(ExitDone));
         QCOMPARE(modeOf(u"datasources/master-datasources.xml"_s), 0600U);
         QCOMPARE(modeOf(u"carbon.xml"_s), 0600U);
         QCOMPARE(modeOf(strict), 0400U);
         QCOMPARE(modeOf(u"registry.xml"_s), 0600U);
         QCOMPARE(modeOf(u"axis2/axis2.xml"_s), 0644U);
-        QCOMPARE(runVerb({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
         QCOMPARE(modeOf(u"datasources/master-datasources.xml"_s), 0644U);
         QCOMPARE(modeOf(strict), 0400U);
     }
@@ -332,7 +337,7 @@ private slots:
         QVERIFY(QDir().mkpath(lock));
         const QString entry =
             u"%1/%2@%3"_s.arg(lock).arg(::getpid()).arg(QSysInfo::machineHostName());
-        QVERIFY_OK(writeFile(entry, {}, kPublicFile));
+        QVERIFY_OK(writeFile(entry, {}, kPublicFileMode));
         const CliRun run = apply();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("another das-setup"), run.err.constData());
@@ -348,7 +353,7 @@ private slots:
         QVERIFY2(refused.err.contains("running server") && refused.err.contains("--yes"),
                  refused.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
-        QCOMPARE(runVerb({u"apply"_s, planFile(), u"--yes"_s}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--yes"_s}).exitCode, int(ExitDone));
         // Nothing is left to write into it, so there is nothing to confirm.
         QCOMPARE(apply().exitCode, int(ExitDone));
     }
@@ -356,7 +361,7 @@ private slots:
     void diff_sides_separate_deployed_changes_from_later_edits()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const CliRun untouched = runVerb({u"diff"_s, planFile(), u"--sides"_s});
+        const CliRun untouched = runCliCommand({u"diff"_s, planFile(), u"--sides"_s});
         QCOMPARE(untouched.exitCode, int(ExitDone));
         QVERIFY(untouched.out.contains("--- stock/receiver1/repository/conf/carbon.xml\n"
                                        "+++ written/receiver1/repository/conf/carbon.xml\n"));
@@ -365,12 +370,13 @@ private slots:
 
         // A second run writes one of the files again; stock stays what it was at first.
         m_plan.cluster.domain = u"another.domain"_s;
-        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(apply().exitCode, int(ExitDone));
         const QString axis2 = home(u"indexer1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
-        QVERIFY_OK(writeFile(axis2, readFile(axis2).value() + "<!-- by hand -->\n", kPublicFile));
-        const CliRun edited =
-            runVerb({u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
+        QVERIFY_OK(
+            writeFile(axis2, readFile(axis2).value() + "<!-- by hand -->\n", kPublicFileMode));
+        const CliRun edited = runCliCommand(
+            {u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
         QCOMPARE(edited.exitCode, int(ExitNegative));
         QStringList sides;
         QString diffs;
@@ -391,8 +397,8 @@ private slots:
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         m_plan.source = home(u"dashboard"_s);
-        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
-        QCOMPARE(runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"out"_s)}).exitCode,
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        QCOMPARE(runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"out"_s)}).exitCode,
                  int(ExitDone));
         QProcess shell;
         shell.setProcessChannelMode(QProcess::MergedChannels);
@@ -412,14 +418,14 @@ private:
     QString homes() const { return path(u"homes"_s); }
     QString home(const QString &node) const { return homes() + u'/' + node; }
     QString planFile() const { return test::samplePlanFile(m_folder->path()); }
-    CliRun apply() const { return runVerb({u"apply"_s, planFile()}); }
+    CliRun apply() const { return runCliCommand({u"apply"_s, planFile()}); }
 
     CliRun restore(const QStringList &options) const
     {
         QStringList call{u"restore"_s};
         for (const NodePlan &node : m_plan.nodes)
             call.append(node.home);
-        return runVerb(call + options);
+        return runCliCommand(call + options);
     }
 
     QStringList backupsOf(const QString &node) const

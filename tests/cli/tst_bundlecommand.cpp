@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 namespace {
 
@@ -67,7 +67,7 @@ private slots:
 
     void seven_nodes_give_seven_bundles_and_the_cluster_folder()
     {
-        const CliRun run = runVerb({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         const QStringList written{u"analyzer1.zip"_s,
                                   u"analyzer2.zip"_s,
@@ -90,13 +90,14 @@ private slots:
     void bundles_of_another_plan_are_kept()
     {
         const QString first = sample();
-        QCOMPARE(runVerb({u"bundle"_s, first, u"--out"_s, path(u"out"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"bundle"_s, first, u"--out"_s, path(u"out"_s)}).exitCode,
+                 int(ExitDone));
         const QMap<QString, QByteArray> before = snapshotTree(path(u"out"_s));
         ClusterPlan other = *planFromJson(*readFile(first), first);
         other.cluster.domain = u"second"_s;
         const QString second = saved(other);
         QVERIFY(second != first);
-        const CliRun run = runVerb({u"bundle"_s, second, u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, second, u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("contains the files of another plan, " + first.toUtf8()),
                  run.err.constData());
@@ -105,15 +106,19 @@ private slots:
         // The same one, in another place.
         const QString moved = path(u"moved.dasplan"_s);
         QVERIFY(QFile::rename(first, moved));
-        QCOMPARE(runVerb({u"bundle"_s, moved, u"--out"_s, path(u"out"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"bundle"_s, moved, u"--out"_s, path(u"out"_s)}).exitCode,
+                 int(ExitDone));
     }
 
     void second_run_gives_the_same_bytes()
     {
         const QString plan = sample();
-        QCOMPARE(runVerb({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode, int(ExitDone));
-        QCOMPARE(runVerb({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode, int(ExitDone));
-        QCOMPARE(runVerb({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode,
+                 int(ExitDone));
+        QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode,
+                 int(ExitDone));
+        QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode,
+                 int(ExitDone));
         QCOMPARE(snapshotTree(path(u"one"_s)), snapshotTree(path(u"two"_s)));
     }
 
@@ -125,24 +130,25 @@ private slots:
         for (NodePlan &node : plan.nodes)
             node.home = path(u"homes/"_s + node.id);
         const QString file = saved(plan);
-        QCOMPARE(runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)}).exitCode,
+                 int(ExitDone));
         for (const NodePlan &node : plan.nodes) {
             QVERIFY(unzip(path(plan.source), path(u"packs"_s)));
             QVERIFY(QDir().mkpath(path(u"homes"_s)));
             QVERIFY(QDir().rename(path(u"packs/wso2das-3.0.0-sample"_s), node.home));
         }
-        const CliRun before = runVerb({u"diff"_s, file});
+        const CliRun before = runCliCommand({u"diff"_s, file});
         QCOMPARE(before.exitCode, int(ExitNegative));
         for (const NodePlan &node : plan.nodes)
             QVERIFY(unzip(path(u"out/"_s + node.id + u".zip"_s), node.home));
-        const CliRun after = runVerb({u"diff"_s, file});
+        const CliRun after = runCliCommand({u"diff"_s, file});
         QCOMPARE(after.exitCode, int(ExitDone));
         QCOMPARE(after.out, QByteArray());
     }
 
     void passwords_appear_only_in_the_files_that_need_them()
     {
-        const CliRun run = runVerb({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY(!(run.out + run.err).contains("-secret"));
         for (const QByteArray &bytes : snapshotTree(path(u"out/cluster"_s)))
@@ -160,7 +166,7 @@ private slots:
         holders.sort();
         QCOMPARE(holders, QStringList({u"analytics-datasources.xml"_s, u"carbon.xml"_s,
                                        u"master-datasources.xml"_s, u"metrics-datasources.xml"_s}));
-        const CliRun diff = runVerb({u"diff"_s, m_plan});
+        const CliRun diff = runCliCommand({u"diff"_s, m_plan});
         QCOMPARE(diff.exitCode, int(ExitNegative));
         QVERIFY(!(diff.out + diff.err).contains("-secret"));
     }
@@ -168,11 +174,11 @@ private slots:
     void stock_trees_give_bundles_with_a_manifest_data()
     {
         QTest::addColumn<QString>("tree");
-        for (const QString &tree : test::stockTrees()) {
+        for (const QString &tree : test::unpackedPackNames()) {
             if (profileById(tree) != nullptr)
                 QTest::newRow(qPrintable(tree)) << tree;
         }
-        if (test::stockTrees().isEmpty())
+        if (test::unpackedPackNames().isEmpty())
             QTest::newRow("none") << QString();
     }
 
@@ -182,11 +188,11 @@ private slots:
         QFETCH(QString, tree);
         const Pattern pattern = profileById(tree)->patterns.first();
         ClusterPlan plan = samplePlan(pattern, tree);
-        plan.source = test::stockFolder() + u'/' + tree;
+        plan.source = test::unpackedPacksFolder() + u'/' + tree;
         const QString file = saved(plan);
-        const CliRun check = runVerb({u"check"_s, file});
+        const CliRun check = runCliCommand({u"check"_s, file});
         QVERIFY2(check.exitCode == ExitDone, check.out.constData());
-        const CliRun run = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         for (const NodePlan &node : plan.nodes) {
             const QJsonObject manifest =
@@ -239,13 +245,13 @@ private slots:
         QVERIFY(!sample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
         if (!brokenFile.isEmpty())
-            QVERIFY_OK(
-                writeFile(path(u"pack/wso2das-3.0.0-sample/"_s + brokenFile), bytes, kPublicFile));
+            QVERIFY_OK(writeFile(path(u"pack/wso2das-3.0.0-sample/"_s + brokenFile), bytes,
+                                 kPublicFileMode));
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = source;
         const QString file = saved(plan);
         const QMap<QString, QByteArray> before = snapshotTree(m_folder->path());
-        const CliRun run = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, exitCode);
         QVERIFY2(run.err.contains(message), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -259,7 +265,7 @@ private slots:
         QVERIFY(QFile::remove(path(u"pack/wso2das-3.0.0-sample/repository/conf/user-mgt.xml"_s)));
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"pack"_s;
-        const CliRun run = runVerb({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("repository/conf/user-mgt.xml"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -271,7 +277,7 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         plan.nodes[1].ip = plan.nodes[0].ip;
-        const CliRun run = runVerb({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("receiver2"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -292,7 +298,7 @@ private slots:
         QStringList call{verb, saved(plan)};
         if (verb == u"bundle"_s)
             call += {u"--out"_s, path(u"out"_s)};
-        const CliRun run = runVerb(call);
+        const CliRun run = runCliCommand(call);
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("source: enter the product pack"), run.err.constData());
         QVERIFY2(run.err.contains(".dasplan"), run.err.constData());
@@ -306,7 +312,7 @@ private slots:
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
         const QString root = path(u"pack/wso2das-3.0.0-sample/"_s);
         const QString sources = root + u"repository/conf/datasources/"_s;
-        QVERIFY_OK(writeFile(root + u"wso2carbon.pid"_s, "99999999\n", kPublicFile));
+        QVERIFY_OK(writeFile(root + u"wso2carbon.pid"_s, "99999999\n", kPublicFileMode));
         QVERIFY(
             QFile::copy(sources + u"master-datasources.xml"_s, sources + u"old-datasources.xml"_s));
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
@@ -318,11 +324,11 @@ private slots:
             "the server also loads old-datasources.xml, which defines WSO2_CARBON_DB",
             "warning  pack.driver  connections/main/driverJar  ",
             "warning  pack.svn-client  deploymentSync/clientJars  "};
-        const CliRun check = runVerb({u"check"_s, file});
+        const CliRun check = runCliCommand({u"check"_s, file});
         QCOMPARE(check.exitCode, int(ExitDone));
-        const CliRun diff = runVerb({u"diff"_s, file});
+        const CliRun diff = runCliCommand({u"diff"_s, file});
         QCOMPARE(diff.exitCode, int(ExitNegative));
-        const CliRun bundle = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
+        const CliRun bundle = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(bundle.exitCode, int(ExitDone));
         for (const QByteArray &line : inPack) {
             QVERIFY2(check.out.contains(line), check.out.constData());
@@ -336,12 +342,13 @@ private slots:
         const QByteArray copy =
             "warning  pack.datasources  nodes/1/home  The installation folder of node2: "
             "the server also loads old-datasources.xml";
-        const QByteArray checked = runVerb({u"check"_s, withHome}).out;
+        const QByteArray checked = runCliCommand({u"check"_s, withHome}).out;
         QVERIFY2(checked.contains(copy), checked.constData());
-        const CliRun one = runVerb({u"diff"_s, u"--node"_s, u"node2"_s, withHome});
+        const CliRun one = runCliCommand({u"diff"_s, u"--node"_s, u"node2"_s, withHome});
         QVERIFY2(one.err.contains(copy), one.err.constData());
         QVERIFY2(!one.err.contains("  source  "), one.err.constData());
-        QVERIFY(!runVerb({u"bundle"_s, withHome, u"--out"_s, path(u"out"_s)}).err.contains(copy));
+        QVERIFY(
+            !runCliCommand({u"bundle"_s, withHome, u"--out"_s, path(u"out"_s)}).err.contains(copy));
     }
 
     void check_reports_an_unusable_pack()
@@ -349,31 +356,32 @@ private slots:
         QVERIFY(!sample().isEmpty());
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
-        const CliRun other = runVerb({u"check"_s, saved(plan)});
+        const CliRun other = runCliCommand({u"check"_s, saved(plan)});
         QCOMPARE(other.exitCode, int(ExitNegative));
         QVERIFY2(other.out.contains("error  pack.product  source  The product pack is WSO2 DAS "
                                     "3.0.0, but the plan is for WSO2 DAS 3.1.0. Change the plan"),
                  other.out.constData());
-        QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFile));
+        QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFileMode));
         plan.source = u"bad.zip"_s;
-        const CliRun bad = runVerb({u"check"_s, saved(plan)});
+        const CliRun bad = runCliCommand({u"check"_s, saved(plan)});
         QCOMPARE(bad.exitCode, int(ExitNegative));
         QVERIFY2(bad.out.contains("error  pack.unusable  source  "), bad.out.constData());
         plan.source = u"absent.zip"_s; // it may be on another machine
-        QCOMPARE(runVerb({u"check"_s, saved(plan)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"check"_s, saved(plan)}).exitCode, int(ExitDone));
     }
 
     void error_names_the_missing_password()
     {
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
-        const CliRun run = runVerb({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("svn.password"), run.err.constData());
     }
 
     void diff_prints_one_node_as_json()
     {
-        const CliRun run = runVerb({u"diff"_s, sample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
+        const CliRun run =
+            runCliCommand({u"diff"_s, sample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitNegative));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(array.size() > 5);
@@ -384,17 +392,18 @@ private slots:
             QCOMPARE(object[u"node"_s].toString(), u"indexer1"_s);
             QVERIFY(object[u"diff"_s].toString().startsWith(u"--- a/indexer1/"_s));
         }
-        QCOMPARE(runVerb({u"diff"_s, m_plan, u"--node"_s, u"nobody"_s}).exitCode, int(ExitUsage));
+        QCOMPARE(runCliCommand({u"diff"_s, m_plan, u"--node"_s, u"nobody"_s}).exitCode,
+                 int(ExitUsage));
     }
 
     void relative_jar_path_is_resolved_against_the_plan_file()
     {
         QVERIFY(!sample().isEmpty());
-        QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFile));
+        QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFileMode));
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
-        const CliRun run = runVerb({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(zipEntry(path(u"out/receiver1.zip"_s),
                           u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s),
@@ -404,12 +413,12 @@ private slots:
     void diagram_and_sql_are_written()
     {
         const QString plan = sample();
-        QCOMPARE(runVerb({u"diagram"_s, plan, u"--out"_s, path(u"t.svg"_s)}).exitCode,
+        QCOMPARE(runCliCommand({u"diagram"_s, plan, u"--out"_s, path(u"t.svg"_s)}).exitCode,
                  int(ExitDone));
         QVERIFY(readFile(path(u"t.svg"_s)).value_or("").contains("receiver1"));
-        QCOMPARE(runVerb({u"diagram"_s, plan, u"--out"_s, path(u"no/t.svg"_s)}).exitCode,
+        QCOMPARE(runCliCommand({u"diagram"_s, plan, u"--out"_s, path(u"no/t.svg"_s)}).exitCode,
                  int(ExitFailure));
-        const CliRun sql = runVerb({u"databases"_s, plan});
+        const CliRun sql = runCliCommand({u"databases"_s, plan});
         QCOMPARE(sql.exitCode, int(ExitDone));
         QCOMPARE(sql.out.count("CREATE DATABASE"), 11);
     }
@@ -421,7 +430,7 @@ private:
     QString sample()
     {
         m_plan = path(u"sample.dasplan"_s);
-        return runVerb({u"sample"_s, u"--out"_s, m_folder->path()}).exitCode == ExitDone
+        return runCliCommand({u"sample"_s, u"--out"_s, m_folder->path()}).exitCode == ExitDone
                    ? m_plan
                    : QString();
     }
@@ -429,7 +438,7 @@ private:
     QString saved(const ClusterPlan &plan) const
     {
         const QString file = path(u"x.dasplan"_s);
-        return writeFile(file, planToJson(plan), kPublicFile) ? file : QString();
+        return writeFile(file, planToJson(plan), kPublicFileMode) ? file : QString();
     }
 
     static bool unzip(const QString &zip, const QString &folder)

@@ -19,7 +19,7 @@ using Run = test::CliRun;
 
 Run run(const QStringList &arguments)
 {
-    return test::runVerb(arguments);
+    return test::runCliCommand(arguments);
 }
 
 } // namespace

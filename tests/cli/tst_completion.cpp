@@ -30,7 +30,7 @@ void writeScene(const QTemporaryDir &folder)
     for (const QString &name : {u"orders.dasplan"_s, u"other.txt"_s}) {
         QFile file(folder.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(runVerb({u"sample"_s}).out);
+        file.write(runCliCommand({u"sample"_s}).out);
         // No shell may run what stands in a plan.
         file.write("\"id\": \"receiver$(touch folder/owned)\"\n");
     }
@@ -61,19 +61,19 @@ void TestCompletion::shell_offers_every_verb_and_option_data()
 void TestCompletion::shell_offers_every_verb_and_option()
 {
     QFETCH(const QString, shell);
-    auto *complete = completedByBash;
+    auto *complete = bashCompletions;
     if (shell == "fish"_L1) {
         DAS_NEEDS_PROGRAM("fish");
-        complete = completedByFish;
+        complete = fishCompletions;
     } else if (shell == "zsh"_L1) {
         DAS_NEEDS_PROGRAM("zsh");
-        complete = completedByZsh;
+        complete = zshCompletions;
     }
     QCOMPARE(setOf(complete({kProgram, {}}, {})), verbNames());
     QCOMPARE(setOf(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
     for (const Command &command : commands())
         QCOMPARE(setOf(complete({kProgram, command.name, u"--"_s}, {})),
-                 optionsOf(command) + QSet{u"--help"_s});
+                 longOptionsOf(command) + QSet{u"--help"_s});
 }
 
 void TestCompletion::bash_completes_option_values_data()
@@ -111,7 +111,7 @@ void TestCompletion::bash_completes_option_values()
     QFETCH(const QStringList, line);
     const QTemporaryDir folder;
     writeScene(folder);
-    QTEST(completedByBash(QStringList{kProgram} + line, folder.path()), "offers");
+    QTEST(bashCompletions(QStringList{kProgram} + line, folder.path()), "offers");
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }
 
@@ -121,7 +121,7 @@ void TestCompletion::fish_completes_option_values()
     const QTemporaryDir folder;
     writeScene(folder);
     const auto offered = [&](const QString &line) {
-        return completedByFish({kProgram, line}, folder.path());
+        return fishCompletions({kProgram, line}, folder.path());
     };
     QCOMPARE(offered(u"check "_s).first(), u"orders.dasplan"_s);
     QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder/"_s});
@@ -139,7 +139,7 @@ void TestCompletion::zsh_offers_values()
     const QTemporaryDir folder;
     writeScene(folder);
     const auto offered = [&](const QString &line) {
-        return completedByZsh({kProgram, line}, folder.path());
+        return zshCompletions({kProgram, line}, folder.path());
     };
     QCOMPARE(offered(u"check o"_s), QStringList{u"orders.dasplan"_s});
     QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder"_s});

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 using test::StandInPack;
 
 /// Each product in each of its patterns, from the sample plan to configured homes.
@@ -47,8 +47,8 @@ private slots:
         QFETCH(Pattern, pattern);
         const QTemporaryDir folder;
         const auto path = [&folder](const QString &name) { return folder.filePath(name); };
-        const CliRun sample =
-            runVerb({u"sample"_s, u"--pattern"_s, patternName(pattern), u"--product"_s, product});
+        const CliRun sample = runCliCommand(
+            {u"sample"_s, u"--pattern"_s, patternName(pattern), u"--product"_s, product});
         QVERIFY2(sample.exitCode == ExitDone, sample.err.constData());
         Result<ClusterPlan> plan = planFromJson(sample.out, u"sample"_s);
         QVERIFY_OK(plan);
@@ -61,37 +61,37 @@ private slots:
             QVERIFY_OK(pack.writeTo(node.home));
         }
         const QString file = path(u"cluster.dasplan"_s);
-        QVERIFY_OK(writeFile(file, planToJson(*plan), kPublicFile));
+        QVERIFY_OK(writeFile(file, planToJson(*plan), kPublicFileMode));
 
-        const CliRun check = runVerb({u"check"_s, file});
+        const CliRun check = runCliCommand({u"check"_s, file});
         QVERIFY2(check.exitCode == ExitDone, check.out.constData());
-        const CliRun before = runVerb({u"diff"_s, file});
+        const CliRun before = runCliCommand({u"diff"_s, file});
         QCOMPARE(before.exitCode, int(ExitNegative));
         for (const NodePlan &node : plan->nodes)
             QVERIFY(before.out.contains("+++ b/" + node.id.toUtf8() + '/'));
-        const CliRun bundle = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
+        const CliRun bundle = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QVERIFY2(bundle.exitCode == ExitDone, bundle.err.constData());
         for (const NodePlan &node : plan->nodes) {
             const QStringList arguments{u"-q"_s, u"-o"_s, path(u"out/"_s + node.id + u".zip"_s),
                                         u"-d"_s, node.home};
             QCOMPARE(QProcess::execute(u"unzip"_s, arguments), 0);
         }
-        const CliRun after = runVerb({u"diff"_s, file});
+        const CliRun after = runCliCommand({u"diff"_s, file});
         QCOMPARE(after.out, QByteArray());
         QCOMPARE(after.exitCode, int(ExitDone));
     }
 
     void sample_uses_the_first_pattern_of_the_product()
     {
-        const CliRun run = runVerb({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s});
+        const CliRun run = runCliCommand({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         QCOMPARE(run.out, planToJson(samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s)));
     }
 
     void unsupported_pattern_is_refused_with_the_supported_ones()
     {
-        const CliRun run = runVerb({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s, u"--pattern"_s,
-                                    u"fully-distributed"_s});
+        const CliRun run = runCliCommand({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s,
+                                          u"--pattern"_s, u"fully-distributed"_s});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("does not support fully-distributed; use minimum-ha, custom"),
                  run.err.constData());
@@ -120,15 +120,15 @@ private slots:
         const QTemporaryDir folder;
         QVERIFY(QDir().mkpath(folder.filePath(u"pack/bin"_s)));
         QVERIFY_OK(
-            writeFile(folder.filePath(u"pack/bin/version.txt"_s), version + '\n', kPublicFile));
+            writeFile(folder.filePath(u"pack/bin/version.txt"_s), version + '\n', kPublicFileMode));
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
         plan.source = folder.filePath(u"pack"_s);
         const QString file = folder.filePath(u"cluster.dasplan"_s);
-        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFile));
+        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
         for (const QStringList &verb :
              {QStringList{u"diff"_s, file},
               QStringList{u"bundle"_s, file, u"--out"_s, folder.filePath(u"out"_s)}}) {
-            const CliRun run = runVerb(verb);
+            const CliRun run = runCliCommand(verb);
             QCOMPARE(run.exitCode, int(ExitUsage));
             QVERIFY2(run.err.contains(reason), run.err.constData());
             QVERIFY2(run.err.contains("WSO2 EI Analytics 6.3.0"), run.err.constData());

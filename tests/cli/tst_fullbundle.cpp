@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 using test::StandInPack;
 
 /// `das-setup bundle --full`.
@@ -49,8 +49,8 @@ private slots:
     void packs_and_the_cluster_folder_are_written()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--odd"_s}));
-        const CliRun run =
-            runVerb({u"bundle"_s, planOf(u"pack.zip"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+        const CliRun run = runCliCommand(
+            {u"bundle"_s, planOf(u"pack.zip"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains("/out/node1.zip\n"));
         QVERIFY(run.out.contains("/out/cluster/RUNBOOK.md\n"));
@@ -76,8 +76,9 @@ private slots:
             node.home = path(u"homes'/"_s + node.id);
         plan.nodes.first().home = path(u"one/"_s + product);
         const QString file = path(u"x.dasplan"_s);
-        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFile));
-        const CliRun run = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s), u"--full"_s});
+        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
+        const CliRun run =
+            runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         for (const NodePlan &node : plan.nodes) {
             QProcess unzip;
@@ -88,7 +89,7 @@ private slots:
             const QString lines = readme.section(u"```sh\n"_s, 1, 1).section(u"```"_s, 0, 0);
             QVERIFY(runIn(path(u"out"_s), u"sh"_s, {u"-ec"_s, lines}));
         }
-        const CliRun after = runVerb({u"diff"_s, file});
+        const CliRun after = runCliCommand({u"diff"_s, file});
         QCOMPARE(after.out, QByteArray());
         QCOMPARE(after.exitCode, int(ExitDone));
     }
@@ -118,8 +119,8 @@ private slots:
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"pack"_s));
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD"); // no password is asked for in vain
-        const CliRun run =
-            runVerb({u"bundle"_s, planOf(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+        const CliRun run = runCliCommand(
+            {u"bundle"_s, planOf(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("pack: is a folder, but whole packs need a zip"),
                  run.err.constData());
@@ -128,9 +129,9 @@ private slots:
 
     void error_names_the_unreadable_zip()
     {
-        QVERIFY_OK(writeFile(path(u"pack.zip"_s), "PK", kPublicFile));
-        const CliRun run =
-            runVerb({u"bundle"_s, planOf(u"pack.zip"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+        QVERIFY_OK(writeFile(path(u"pack.zip"_s), "PK", kPublicFileMode));
+        const CliRun run = runCliCommand(
+            {u"bundle"_s, planOf(u"pack.zip"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("pack.zip: cannot be opened as a zip"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -173,7 +174,7 @@ private:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
         plan.source = source;
         const QString file = path(u"x.dasplan"_s);
-        return writeFile(file, planToJson(plan), kPublicFile) ? file : QString();
+        return writeFile(file, planToJson(plan), kPublicFileMode) ? file : QString();
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

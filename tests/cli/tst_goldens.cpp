@@ -25,7 +25,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 namespace {
 
@@ -109,7 +109,7 @@ Result<Outputs> outputsOf(const QString &product, Pattern pattern, const QString
     outputs.insert(u"plan.json"_s, planToJson(plan));
     plan.source = source;
     const QString file = path(u"cluster.dasplan"_s);
-    if (Result<> written = writeFile(file, planToJson(plan), kPublicFile); !written)
+    if (Result<> written = writeFile(file, planToJson(plan), kPublicFileMode); !written)
         return tl::unexpected(written.error());
     const QList<QStringList> calls{{u"check"_s, file, u"--json"_s},
                                    {u"diff"_s, file},
@@ -117,7 +117,7 @@ Result<Outputs> outputsOf(const QString &product, Pattern pattern, const QString
                                    {u"ansible"_s, file, u"--out"_s, path(u"rollout"_s)},
                                    {u"diagram"_s, file, u"--out"_s, path(u"diagram.svg"_s)}};
     for (const QStringList &call : calls) {
-        const CliRun run = runVerb(call);
+        const CliRun run = runCliCommand(call);
         if (run.exitCode > ExitNegative)
             return fail(call.first() + u": "_s + QString::fromUtf8(run.err));
         if (call.first() == "check"_L1)
@@ -190,14 +190,14 @@ Result<> record(const QString &prefix, const Outputs &outputs)
         }
         const QString path = goldens() + u"texts/"_s + output.key();
         QDir().mkpath(QFileInfo(path).path());
-        if (Result<> written = writeFile(path, output.value(), kPublicFile); !written)
+        if (Result<> written = writeFile(path, output.value(), kPublicFileMode); !written)
             return written;
     }
     QDir(goldens() + u"sums"_s).removeRecursively();
     QDir().mkpath(goldens() + u"sums"_s);
     for (auto file = sums.cbegin(); file != sums.cend(); ++file) {
         if (Result<> written =
-                writeFile(goldens() + u"sums/"_s + file.key(), file.value(), kPublicFile);
+                writeFile(goldens() + u"sums/"_s + file.key(), file.value(), kPublicFileMode);
             !written)
             return written;
     }
@@ -247,8 +247,8 @@ private slots:
                     << pack << profile.id << pattern;
         };
         for (const ProductProfile &profile : builtInProfiles()) {
-            addRows(profile.id == kSamplePackProduct ? u"sample"_s : profile.id, profile);
-            if (test::stockTrees().contains(profile.id))
+            addRows(profile.id == kSamplePackProductId ? u"sample"_s : profile.id, profile);
+            if (test::unpackedPackNames().contains(profile.id))
                 addRows(u"stock-"_s + profile.id, profile);
         }
     }
@@ -261,7 +261,7 @@ private slots:
         const QTemporaryDir folder;
         QString source = folder.filePath(u"pack"_s);
         if (pack.startsWith("stock-"_L1))
-            source = test::stockFolder() + u'/' + product;
+            source = test::unpackedPacksFolder() + u'/' + product;
         else if (pack == "sample"_L1)
             source = writeSamplePack(folder.path()).value();
         else

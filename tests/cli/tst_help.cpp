@@ -51,8 +51,8 @@ QString faultOf(const QString &call)
     const auto command = std::ranges::find(known, call.section(u' ', 1, 1), &Command::name);
     if (command == known.end())
         return u"no such verb"_s;
-    const QSet<QString> given = optionsIn(call);
-    if (!optionsOf(*command).contains(given))
+    const QSet<QString> given = longOptionsIn(call);
+    if (!longOptionsOf(*command).contains(given))
         return u"no such option"_s;
     const QStringList words = call.split(u' ').mid(2);
     for (const CommandOption &option : command->options) {
@@ -112,12 +112,12 @@ private slots:
 void TestHelp::every_verb_has_help()
 {
     for (const Command &command : commands()) {
-        const CliRun run = runVerb({command.name, u"--help"_s});
+        const CliRun run = runCliCommand({command.name, u"--help"_s});
         QCOMPARE(run.exitCode, 0);
         const QString help = QString::fromUtf8(run.out);
         QVERIFY(help.startsWith(u"Usage: "_s + verbSynopsis(command)));
         QVERIFY2(!command.examples.isEmpty(), qPrintable(command.name));
-        QCOMPARE(optionsIn(help), optionsOf(command) + QSet{u"--help"_s});
+        QCOMPARE(longOptionsIn(help), longOptionsOf(command) + QSet{u"--help"_s});
         for (const CommandOption &option : command.options) {
             QVERIFY2(option.isPositional() || option.kind == OptionKind::Flag ||
                          !option.value.isEmpty(),
@@ -142,14 +142,14 @@ void TestHelp::every_help_text_is_translatable()
         for (const CommandOption &option : command.options)
             QVERIFY2(option.help.startsWith(u'<'), qPrintable(option.name));
     }
-    QVERIFY(runVerb({u"--help"_s}).out.startsWith("<Usage: "));
-    QVERIFY(runVerb({}).err.startsWith("<a verb is missing>"));
+    QVERIFY(runCliCommand({u"--help"_s}).out.startsWith("<Usage: "));
+    QVERIFY(runCliCommand({}).err.startsWith("<a verb is missing>"));
     QCoreApplication::removeTranslator(&marker);
 }
 
 void TestHelp::main_help_lists_verbs_variables_and_exit_codes()
 {
-    const CliRun run = runVerb({u"--help"_s});
+    const CliRun run = runCliCommand({u"--help"_s});
     QCOMPARE(run.exitCode, 0);
     const QString help = QString::fromUtf8(run.out);
     for (const Command &command : commands())
@@ -188,7 +188,7 @@ void TestHelp::usage_error_is_explained_data()
 void TestHelp::usage_error_is_explained()
 {
     QFETCH(const QStringList, arguments);
-    const CliRun run = runVerb(arguments);
+    const CliRun run = runCliCommand(arguments);
     QCOMPARE(run.exitCode, 2);
     QCOMPARE(run.out, QByteArray());
     QTEST(run.err, "message");
@@ -205,9 +205,9 @@ void TestHelp::man_page_lists_every_verb()
             QVERIFY2(section.contains(u"\n.TP\n"_s + option.name), qPrintable(option.name));
         for (const QString &example : command.examples)
             QVERIFY2(section.contains(example), qPrintable(example));
-        all += optionsOf(command);
+        all += longOptionsOf(command);
     }
-    QCOMPARE(optionsIn(page), all); // The template must not name an option that is gone.
+    QCOMPARE(longOptionsIn(page), all); // The template must not name an option that is gone.
     QVERIFY(manSection(page, u".SH ENVIRONMENT"_s).contains(u"DAS_SETUP_SVN_PASSWORD"_s));
     QVERIFY(manSection(page, u".SH EXIT STATUS"_s).contains(u"\n.TP\n3\n"_s));
     QVERIFY(!page.contains(QRegularExpression(u"\n@[A-Z_]+@"_s)));
@@ -230,7 +230,7 @@ void TestHelp::every_example_is_a_valid_command()
     QCOMPARE(faultOf(u"das-setup nonsense"_s), u"no such verb"_s);
     QCOMPARE(faultOf(u"das-setup check a --frob"_s), u"no such option"_s);
     QCOMPARE(faultOf(u"das-setup bundle --out b"_s), u"PLAN is missing"_s);
-    QString text = QString::fromUtf8(runVerb({u"--help"_s}).out) + manPage(kProgram) +
+    QString text = QString::fromUtf8(runCliCommand({u"--help"_s}).out) + manPage(kProgram) +
                    QString::fromUtf8(fileText(u"README.md"_s));
     for (const QString &page :
          QDir(sourceFolder() + u"/resources/guide"_s).entryList({u"*.md"_s}, QDir::Files))

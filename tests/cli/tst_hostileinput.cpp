@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 namespace {
 
@@ -35,7 +35,7 @@ struct HostileFile {
 
 void put(const QString &path, const QByteArray &bytes)
 {
-    if (!writeFile(path, bytes, kPrivateFile))
+    if (!writeFile(path, bytes, kPrivateFileMode))
         qFatal("cannot write %s", qPrintable(path));
 }
 
@@ -158,7 +158,7 @@ private slots:
         const QString plan = path(u"x.dasplan"_s);
         make(plan);
         for (const QStringList &verb : verbs(plan)) {
-            const CliRun run = runVerb(verb);
+            const CliRun run = runCliCommand(verb);
             QCOMPARE(run.exitCode, int(ExitUsage));
             QCOMPARE(run.out, QByteArray());
             QCOMPARE(run.err.count('\n'), 1);
@@ -176,7 +176,7 @@ private slots:
     {
         const QString secrets = path(u"secrets"_s);
         make(secrets);
-        const CliRun run = runVerb(
+        const CliRun run = runCliCommand(
             {u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s), u"--secrets"_s, secrets});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.startsWith(secrets.toUtf8() + ':'), run.err.constData());
@@ -197,7 +197,7 @@ private slots:
         const QStringList before = listingOf(path(u"homes"_s));
         for (const QStringList &verb :
              verbs(savedPlan()) + QList<QStringList>{{u"import"_s, m_plan.source}}) {
-            const CliRun run = runVerb(verb);
+            const CliRun run = runCliCommand(verb);
             // What does not read it goes on; a check tells of it in an issue, where it does.
             const bool reads =
                 !QStringList{u"check"_s, u"diagram"_s, u"report"_s, u"databases"_s, u"verify"_s}
@@ -219,9 +219,9 @@ private slots:
         QVERIFY(QFile::remove(file));
         QCOMPARE(::mkfifo(qPrintable(file), 0600), 0);
         for (const QStringList &verb : verbs(savedPlan()))
-            QVERIFY2(runVerb(verb).exitCode >= 0, "it returns");
+            QVERIFY2(runCliCommand(verb).exitCode >= 0, "it returns");
         m_plan.source = file;
-        const CliRun run = runVerb({u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("is a pipe or a device"), run.err.constData());
     }
@@ -268,7 +268,7 @@ private slots:
             QStringList call{u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s)};
             if (!full.isEmpty())
                 call.append(full);
-            const CliRun run = runVerb(call);
+            const CliRun run = runCliCommand(call);
             QCOMPARE(run.exitCode, int(ExitFailure));
             QVERIFY2(run.err.contains(reason), run.err.constData());
             QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -284,7 +284,7 @@ private slots:
                 "z.writestr(entry('bomb'), bytes(500 << 20))"_s);
         m_plan.source = u"pack.zip"_s;
         const CliRun run =
-            runVerb({u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s), u"--full"_s});
+            runCliCommand({u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(QFileInfo(path(u"out/receiver1.zip"_s)).size() < 2'000'000);
     }
@@ -308,7 +308,8 @@ private slots:
         put(path(u"binary"_s), QByteArray("TID: [\xff\0\x1b]\r{ERROR} - \n", 20).repeated(100'000));
         const QString file = QDir(m_folder->path()).absoluteFilePath(log);
         const NodePlan node = m_plan.nodes.first();
-        const CliRun run = runVerb({u"verify"_s, savedPlan(), u"--logs"_s, node.id + u'=' + file});
+        const CliRun run =
+            runCliCommand({u"verify"_s, savedPlan(), u"--logs"_s, node.id + u'=' + file});
         QVERIFY(run.exitCode == ExitFailure || isRead);
         QVERIFY2(run.err.contains(file.toUtf8()) || isRead, run.err.constData());
         QVERIFY2(run.err.size() < 20'000, run.err.constData());

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 using test::StandInPack;
 
 namespace {
@@ -65,7 +65,7 @@ private slots:
         QTest::addColumn<Pattern>("pattern");
         QTest::addColumn<EventStoreKind>("store");
         QTest::addColumn<QString>("stock");
-        const QStringList trees = test::stockTrees();
+        const QStringList trees = test::unpackedPackNames();
         for (const ProductProfile &profile : builtInProfiles()) {
             for (const Pattern pattern : profile.patterns) {
                 const QString name = profile.id + u", "_s + patternName(pattern);
@@ -78,7 +78,7 @@ private slots:
                 if (trees.contains(profile.id))
                     QTest::newRow(qPrintable(name + u", stock"_s))
                         << profile.id << pattern << plan.eventStore.kind
-                        << QString(test::stockFolder() + u'/' + profile.id);
+                        << QString(test::unpackedPacksFolder() + u'/' + profile.id);
             }
         }
     }
@@ -110,13 +110,13 @@ private slots:
             QCOMPARE(QProcess::execute(u"cp"_s, {u"-r"_s, stock, node.home}), 0);
         }
         const QString file = folder.filePath(u"cluster.dasplan"_s);
-        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFile));
-        const CliRun applied = runVerb({u"apply"_s, file});
+        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
+        const CliRun applied = runCliCommand({u"apply"_s, file});
         QVERIFY2(applied.exitCode == ExitDone, applied.err.constData());
 
         const QString again = folder.filePath(u"imported.dasplan"_s);
-        const CliRun run =
-            runVerb(QStringList{u"import"_s} + homesOf(plan) + QStringList{u"--out"_s, again});
+        const CliRun run = runCliCommand(QStringList{u"import"_s} + homesOf(plan) +
+                                         QStringList{u"--out"_s, again});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.isEmpty());
         const Result<QByteArray> bytes = readFile(again);
@@ -129,7 +129,7 @@ private slots:
             QVERIFY(!run.err.contains(password));
         }
 
-        const CliRun diff = runVerb({u"diff"_s, again});
+        const CliRun diff = runCliCommand({u"diff"_s, again});
         QCOMPARE(diff.out, QByteArray());
         QVERIFY2(diff.exitCode == ExitDone, diff.err.constData());
     }
@@ -138,7 +138,7 @@ private slots:
     {
         const QTemporaryDir folder;
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(u"one"_s)));
-        const CliRun run = runVerb({u"import"_s, folder.filePath(u"one"_s)});
+        const CliRun run = runCliCommand({u"import"_s, folder.filePath(u"one"_s)});
         QCOMPARE(run.exitCode, int(ExitNegative));
         const Result<ClusterPlan> plan = planFromJson(run.out, u"output"_s);
         QVERIFY_OK(plan);
@@ -153,7 +153,7 @@ private slots:
     {
         const QTemporaryDir folder;
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(u"one"_s)));
-        const CliRun run = runVerb({u"import"_s, folder.filePath(u"one"_s), u"--json"_s});
+        const CliRun run = runCliCommand({u"import"_s, folder.filePath(u"one"_s), u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitNegative));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(!array.isEmpty());
@@ -170,16 +170,16 @@ private slots:
         const QString home = folder.filePath(u"home"_s);
         QVERIFY_OK(StandInPack(u"wso2ei-6.1.1"_s).writeTo(home));
         QVERIFY_OK(writeFile(home + u"/bin/version.txt"_s, "${product.name} v${product.version}\n",
-                             kPublicFile));
+                             kPublicFileMode));
         QVERIFY_OK(writeFile(home + u"/bin/wso2carbon-version.txt"_s,
-                             "WSO2 Carbon Framework v4.4.16\n", kPublicFile));
-        const CliRun asked = runVerb({u"import"_s, home});
+                             "WSO2 Carbon Framework v4.4.16\n", kPublicFileMode));
+        const CliRun asked = runCliCommand({u"import"_s, home});
         QCOMPARE(asked.exitCode, int(ExitUsage));
         QVERIFY2(asked.err.contains("--product wso2ei-6.1.0 | wso2ei-6.1.1"),
                  asked.err.constData());
-        const CliRun told = runVerb({u"import"_s, home, u"--product"_s, u"wso2ei-6.1.0"_s});
+        const CliRun told = runCliCommand({u"import"_s, home, u"--product"_s, u"wso2ei-6.1.0"_s});
         QVERIFY2(told.out.contains("\"product\": \"wso2ei-6.1.0\""), told.err.constData());
-        const CliRun wrong = runVerb({u"import"_s, home, u"--product"_s, u"wso2das-3.1.0"_s});
+        const CliRun wrong = runCliCommand({u"import"_s, home, u"--product"_s, u"wso2das-3.1.0"_s});
         QCOMPARE(wrong.exitCode, int(ExitUsage));
     }
 
@@ -212,16 +212,16 @@ private slots:
         QVERIFY(QDir().mkpath(path(u"empty"_s)));
         QVERIFY(QDir().mkpath(path(u"other/bin"_s)));
         QVERIFY_OK(writeFile(path(u"other/bin/version.txt"_s),
-                             "WSO2 Data Analytics Server v9.9.9\n", kPublicFile));
+                             "WSO2 Data Analytics Server v9.9.9\n", kPublicFileMode));
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(path(u"das"_s)));
         QVERIFY_OK(StandInPack(u"wso2ei-6.1.1"_s).writeTo(path(u"ei"_s)));
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(path(u"broken"_s)));
         QVERIFY_OK(writeFile(path(u"broken/repository/conf/carbon.xml"_s), "<Server>\n</Sever>\n",
-                             kPublicFile));
+                             kPublicFileMode));
         QStringList arguments{u"import"_s};
         for (const QString &home : homes)
             arguments.append(path(home));
-        const CliRun run = runVerb(arguments);
+        const CliRun run = runCliCommand(arguments);
         QCOMPARE(run.exitCode, exitCode);
         QVERIFY2(run.err.contains(reason), run.err.constData());
         QVERIFY(run.out.isEmpty());

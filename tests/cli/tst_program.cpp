@@ -42,7 +42,7 @@ QString planOfNobodysServer(const QTemporaryDir &folder)
     plan.connection().host = u"127.0.0.1"_s;
     plan.connection().port = 1;
     const QString file = folder.filePath(u"nobody.dasplan"_s);
-    return writeFile(file, planToJson(plan), kPublicFile) ? file : QString();
+    return writeFile(file, planToJson(plan), kPublicFileMode) ? file : QString();
 }
 
 } // namespace

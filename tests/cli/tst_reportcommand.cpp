@@ -25,8 +25,9 @@ class TestReportCommand : public QObject {
     /// All texts of the report, a line each; empty where it is not well-formed.
     QString report() const
     {
-        const test::CliRun run = test::runVerb({u"report"_s, test::samplePlanFile(m_folder->path()),
-                                                u"--out"_s, path(u"report.html"_s)});
+        const test::CliRun run =
+            test::runCliCommand({u"report"_s, test::samplePlanFile(m_folder->path()), u"--out"_s,
+                                 path(u"report.html"_s)});
         if (run.exitCode != ExitDone)
             return QString::fromUtf8(run.err);
         QXmlStreamReader xml(readFile(path(u"report.html"_s)).value_or(QByteArray()));
@@ -66,7 +67,7 @@ private slots:
         m_plan.nodes[1].hostName = u"</td></table><img src=x>"_s;
         m_plan.deploymentSync.url = u"http://das:svn-secret@svn.example.com/svn/das"_s;
         QVERIFY_OK(
-            writeFile(test::samplePlanFile(m_folder->path()), planToJson(m_plan), kPublicFile));
+            writeFile(test::samplePlanFile(m_folder->path()), planToJson(m_plan), kPublicFileMode));
         const QString texts = report();
         QVERIFY2(texts.contains(m_plan.nodes[0].id), qPrintable(texts));
         QVERIFY(texts.contains(m_plan.nodes[1].hostName));
@@ -77,12 +78,12 @@ private slots:
     {
         QVERIFY(!report().contains("Deployments"_L1));
         const QString file = test::samplePlanFile(m_folder->path());
-        QCOMPARE(test::runVerb({u"apply"_s, file}).exitCode, int(ExitDone));
+        QCOMPARE(test::runCliCommand({u"apply"_s, file}).exitCode, int(ExitDone));
         const QString written = report();
         QCOMPARE(written.count("\ndeployed\n"_L1), m_plan.nodes.size());
         QVERIFY(written.contains(QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd"_s)));
         QVERIFY(!written.contains("-secret"_L1));
-        QCOMPARE(test::runVerb({u"restore"_s, m_plan.nodes[0].home}).exitCode, int(ExitDone));
+        QCOMPARE(test::runCliCommand({u"restore"_s, m_plan.nodes[0].home}).exitCode, int(ExitDone));
         QVERIFY(report().contains("\nrestored\n"_L1));
     }
 };

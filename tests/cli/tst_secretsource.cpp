@@ -53,7 +53,7 @@ Result<Secrets> TestSecretSource::read(const QString &file, const QStringList &n
 QString TestSecretSource::saved(const QByteArray &json)
 {
     const QString path = m_folder.filePath(u"secrets.json"_s);
-    if (!writeFile(path, json, kPrivateFile))
+    if (!writeFile(path, json, kPrivateFileMode))
         qFatal("no temporary folder");
     return path;
 }
@@ -140,7 +140,7 @@ void TestSecretSource::file_that_others_can_read_is_refused()
 {
     QFETCH(int, permission);
     const QString path = saved(R"({"mysql.password": "s3cret"})");
-    QVERIFY(QFile::setPermissions(path, kPrivateFile | QFileDevice::Permissions(permission)));
+    QVERIFY(QFile::setPermissions(path, kPrivateFileMode | QFileDevice::Permissions(permission)));
     const Result<Secrets> secrets = read(path, {});
     QVERIFY_ERROR(secrets, u"chmod 600"_s);
     QCOMPARE(secrets.error().file, path);

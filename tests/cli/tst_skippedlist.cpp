@@ -23,7 +23,7 @@ class ExampleTest : public QObject {
 private slots:
     void passes() { QVERIFY(!test::sourceFolder().isEmpty()); }
     void needs_stock() { DAS_NEEDS_STOCK(); }
-    void loses_cases() { QVERIFY(test::stockTrees().isEmpty()); }
+    void loses_cases() { QVERIFY(test::unpackedPackNames().isEmpty()); }
     void needs_root_data()
     {
         QTest::addColumn<int>("number");
@@ -40,7 +40,7 @@ private slots:
     void lists_each_skipped_function_once_under_its_reason()
     {
         QCOMPARE(skippedListAfterRunning(QString()),
-                 "Skipped tests, by reason:\n\n  "_ba + test::kMissingStockReason +
+                 "Skipped tests, by reason:\n\n  "_ba + test::kNoUnpackedPacksMessage +
                      "\n"
                      "    tst_example: loses_cases (some cases)\n"
                      "    tst_example: needs_stock\n"

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 namespace {
 
@@ -34,7 +34,7 @@ const QString kKeystore = u"/repository/resources/security/own.jks"_s;
 void put(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
-    QVERIFY_OK(writeFile(path, bytes, kPublicFile));
+    QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
 }
 
 void append(const QString &path, const QByteArray &bytes)
@@ -86,7 +86,7 @@ class TestSnapshots : public QObject {
         m_plan = test::samplePlanWithHomes(m_folder->path());
         m_plan.spark.symbolicLink = path(u"link"_s);
         save();
-        QCOMPARE(runVerb({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
             const QByteArray own = "Own-Secret-of-" + node.id.toUtf8();
@@ -104,7 +104,7 @@ class TestSnapshots : public QObject {
             takeSnapshot(node.id);
             call.append(path(node.id + kSnapshotSuffix));
         }
-        const CliRun run = runVerb(call);
+        const CliRun run = runCliCommand(call);
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         m_plan = planFromJson(readFile(planFile()).value(), planFile()).value();
         m_plan.spark.symbolicLink = path(u"link"_s);
@@ -114,7 +114,7 @@ class TestSnapshots : public QObject {
     void bundle(const QString &node) const
     {
         save();
-        const CliRun run = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QDir(path(node)).removeRecursively();
         QCOMPARE(QProcess::execute(
@@ -172,7 +172,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv(kDatabasePasswordVariable, "Old-Secret");
         qputenv(kSvnPasswordVariable, "Svn-Secret");
-        static const QByteArray script = runVerb({u"snapshot-script"_s}).out;
+        static const QByteArray script = runCliCommand({u"snapshot-script"_s}).out;
         put(path(u"snapshot.sh"_s), script);
     }
 
@@ -233,7 +233,7 @@ private slots:
         put(node + u'/' + file, text);
         for (const char *awk : {"mawk", "busybox awk"}) {
             put(path(u"tools/awk"_s), "#!/bin/sh\nexec " + QByteArray(awk) + " \"$@\"\n");
-            QFile::setPermissions(path(u"tools/awk"_s), kPublicFile | QFile::ExeOwner);
+            QFile::setPermissions(path(u"tools/awk"_s), kPublicFileMode | QFile::ExeOwner);
             const CliRun taken = shell({path(u"snapshot.sh"_s), node}, path(u"tools"_s));
             const QByteArray hidden =
                 readSnapshots(taken.out, {}).value().value(0).files.value(file, "Qq is missing");
@@ -258,8 +258,8 @@ private slots:
     {
         setUpByHand();
         QStringList homes{home(u"receiver1"_s)};
-        for (const QString &tree : test::stockTrees())
-            homes.append(test::stockFolder() + u'/' + tree);
+        for (const QString &tree : test::unpackedPackNames())
+            homes.append(test::unpackedPacksFolder() + u'/' + tree);
         for (const QString &folder : std::as_const(homes)) {
             const CliRun taken = shell({path(u"snapshot.sh"_s), folder});
             QVERIFY2(taken.exitCode == 0, taken.err.constData());
@@ -286,12 +286,12 @@ private slots:
         QStringList call{u"import"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             call.append(node.home);
-        const ClusterPlan ofHomes = planFromJson(runVerb(call).out, {}).value();
+        const ClusterPlan ofHomes = planFromJson(runCliCommand(call).out, {}).value();
         import();
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
         QVERIFY(QDir(path(u"homes"_s)).removeRecursively());
-        const CliRun diff = runVerb({u"diff"_s, planFile()});
+        const CliRun diff = runCliCommand({u"diff"_s, planFile()});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
         for (NodePlan &node : m_plan.nodes)
             QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
@@ -319,7 +319,7 @@ private slots:
         setUpByHand();
         import();
         const QString node = u"receiver2"_s;
-        test::Tree expected = test::withoutTimes(test::snapshotTree(home(node)));
+        test::Tree expected = test::withoutModificationTimes(test::snapshotTree(home(node)));
         for (test::TreeEntry &entry : expected)
             entry.content.replace("Old-Secret", "new &lt;&amp;");
         qputenv(kDatabasePasswordVariable, "new <&");
@@ -329,9 +329,9 @@ private slots:
         QVERIFY(!QFile::exists(path(node + u"/repository"_s))); // unzip cannot ruin the home
         const CliRun applied = applyBundle(node);
         QVERIFY2(applied.exitCode == 0, applied.err.constData());
-        QCOMPARE(
-            test::firstDifference(test::withoutTimes(test::snapshotTree(home(node))), expected),
-            u""_s);
+        QCOMPARE(test::firstDifference(
+                     test::withoutModificationTimes(test::snapshotTree(home(node))), expected),
+                 u""_s);
     }
 
     void bundle_is_idempotent_and_a_later_bundle_keeps_its_changes()
@@ -411,7 +411,7 @@ private slots:
         for (const QByteArray &damaged :
              {whole.first(whole.size() / 2), QByteArray(whole).replace("\n", "\r\n")}) {
             put(file, damaged);
-            const CliRun run = runVerb({u"diff"_s, planFile()});
+            const CliRun run = runCliCommand({u"diff"_s, planFile()});
             QCOMPARE(run.exitCode, int(ExitFailure));
             QVERIFY2(run.err.contains("receiver1.snapshot: the snapshot is incomplete"),
                      run.err.constData());
@@ -426,7 +426,7 @@ private slots:
         import();
         m_plan.cluster.secureVault = true;
         save();
-        const CliRun run = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(run.err.contains("needs passwords that its snapshot lacks"), run.err.constData());
         QVERIFY(!QFile::exists(path(u"zips"_s)));
     }
@@ -436,7 +436,7 @@ private slots:
         setUpByHand();
         m_plan.cluster.secureVault = true;
         save();
-        QCOMPARE(runVerb({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         // As ciphertool.sh leaves them.
         const QString encrypt =
             uR"(sed -i 's/=\[.*/=Zm9v/' $0/*/repository/conf/security/cipher-text.*)"_s;
@@ -445,7 +445,7 @@ private slots:
         QVERIFY(m_plan.cluster.secureVault);
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
-        const CliRun diff = runVerb({u"diff"_s, planFile()});
+        const CliRun diff = runCliCommand({u"diff"_s, planFile()});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
@@ -455,8 +455,9 @@ private slots:
         import();
         addNodeLike(u"indexer1"_s);
         save();
-        QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitNegative));
-        const CliRun refused = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitNegative));
+        const CliRun refused =
+            runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(refused.err.contains("snapshot.sh --with-secrets"), refused.err.constData());
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
         bundle(u"indexer3"_s);
@@ -472,7 +473,7 @@ private slots:
         for (const QString &domain : {u"first.domain"_s, u"second.domain"_s}) {
             m_plan.cluster.domain = domain;
             save();
-            const CliRun run = runVerb({u"apply"_s, planFile()});
+            const CliRun run = runCliCommand({u"apply"_s, planFile()});
             QVERIFY2(run.exitCode == ExitDone, run.err.constData());
             verifyIsLike(u"indexer1"_s);
         }
@@ -487,7 +488,7 @@ private slots:
                       "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
                                  "Location></KeyStore></Security><Ports>"));
         save();
-        const CliRun run = runVerb({u"apply"_s, planFile()});
+        const CliRun run = runCliCommand({u"apply"_s, planFile()});
         QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
     }
 
@@ -517,11 +518,11 @@ private slots:
         bundle(u"indexer1"_s);
         QVERIFY(readFile(path(u"indexer1"_s) + axis2).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
-        QVERIFY(runVerb({u"diff"_s, planFile()}).err.contains("pack.membership"));
+        QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("pack.membership"));
         // A pack in which something else was changed has no scheme either.
         const QString carbon = m_plan.source + kConf + u"carbon.xml"_s;
         put(carbon, readFile(carbon).value().replace("<Offset>0", "<Offset>1"));
-        const CliRun lost = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        const CliRun lost = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(lost.exitCode != ExitDone && lost.err.contains("would not join"),
                  lost.err.constData());
     }
@@ -562,8 +563,8 @@ private slots:
         import();
         m_plan.cluster.domain = u"other.domain"_s;
         save();
-        QCOMPARE(runVerb({u"apply"_s, planFile()}).exitCode, int(ExitDone));
-        const CliRun diff = runVerb({u"diff"_s, planFile()});
+        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        const CliRun diff = runCliCommand({u"diff"_s, planFile()});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
@@ -583,7 +584,7 @@ private slots:
         setUpByHand();
         const QString file = kConf + u"datasources/master-datasources.xml"_s;
         const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
-        const QFile::Permissions hardened = kPrivateFile | QFile::ReadGroup | others;
+        const QFile::Permissions hardened = kPrivateFileMode | QFile::ReadGroup | others;
         for (const QString &node : nodes) {
             QCOMPARE(::chown(qPrintable(home(node) + file), owner, 65534), 0);
             QVERIFY(QFile::setPermissions(home(node) + file, hardened));
@@ -592,7 +593,8 @@ private slots:
         qputenv(kDatabasePasswordVariable, "New-Secret");
         bundle(nodes[0]);
         QCOMPARE(applyBundle(nodes[0]).exitCode, 0);
-        QCOMPARE(runVerb({u"apply"_s, planFile(), u"--node"_s, nodes[1]}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--node"_s, nodes[1]}).exitCode,
+                 int(ExitDone));
         for (const QString &node : nodes) {
             QVERIFY(readFile(home(node) + file).value().contains("New-Secret"));
             QCOMPARE(QFile::permissions(home(node) + file) & (QFile::ReadGroup | QFile::ReadOther),
@@ -610,18 +612,18 @@ private slots:
         bundle(u"receiver1"_s);
         QVERIFY(!QFile::exists(path(u"receiver1/das-setup/files"_s) + kConf + u"datasources"_s));
         const QStringList apply{u"apply"_s, planFile(), u"--node"_s};
-        const CliRun run = runVerb(apply + QStringList{u"receiver2"_s});
+        const CliRun run = runCliCommand(apply + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
                  (run.out + run.err).constData());
         // Another account does not have the old one.
         m_plan.deploymentSync.user = u"other"_s;
         save();
-        QVERIFY(
-            runVerb(apply + QStringList{u"indexer1"_s}).err.contains("svn.password is missing"));
+        QVERIFY(runCliCommand(apply + QStringList{u"indexer1"_s})
+                    .err.contains("svn.password is missing"));
         m_plan.connection().user = u"other"_s;
         save();
-        QVERIFY(
-            runVerb(apply + QStringList{u"indexer1"_s}).err.contains("mysql.password is missing"));
+        QVERIFY(runCliCommand(apply + QStringList{u"indexer1"_s})
+                    .err.contains("mysql.password is missing"));
     }
 
     void line_after_a_secret_is_not_hidden()
@@ -642,7 +644,7 @@ private slots:
         import();
         const QString file = path(u"receiver1"_s + kSnapshotSuffix);
         put(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
-        const CliRun run = runVerb({u"apply"_s, planFile()});
+        const CliRun run = runCliCommand({u"apply"_s, planFile()});
         QVERIFY2(run.err.contains("receiver1 is on another host"), run.err.constData());
     }
 
@@ -665,8 +667,8 @@ private slots:
         for (const ProductProfile &profile : builtInProfiles()) {
             QVERIFY_OK(test::StandInPack(profile.id).writeTo(home(profile.id)));
             takeSnapshot(profile.id);
-            const CliRun run = runVerb({u"import"_s, path(profile.id + kSnapshotSuffix),
-                                        u"--json"_s, u"--product"_s, profile.id});
+            const CliRun run = runCliCommand({u"import"_s, path(profile.id + kSnapshotSuffix),
+                                              u"--json"_s, u"--product"_s, profile.id});
             QVERIFY2(run.out.contains("import.home.stock") && !run.out.contains("file.missing"),
                      (run.out + run.err).constData());
         }

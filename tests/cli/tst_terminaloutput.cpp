@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 namespace {
 
@@ -31,7 +31,7 @@ bool isPlain(const QByteArray &output)
     QString text = QString::fromUtf8(output);
     text.replace(u"\r\n"_s, u"\n"_s); // diffs keep the line ends of their files
     return std::ranges::none_of(
-        text, [](QChar c) { return changesDisplay(c) && c != u'\n' && c != u'\t'; });
+        text, [](QChar c) { return isControlOrBidiCharacter(c) && c != u'\n' && c != u'\t'; });
 }
 
 } // namespace
@@ -78,7 +78,7 @@ private slots:
         m_plan.hosts.append({kTricks, kTricks});
         m_plan.cluster.domain = kTricks;
         arguments.replaceInStrings(u"PLAN"_s, savedPlan());
-        const CliRun run = runVerb(arguments);
+        const CliRun run = runCliCommand(arguments);
         QVERIFY(!(run.out + run.err).isEmpty());
         QVERIFY2(isPlain(run.out), run.out.constData());
         QVERIFY2(isPlain(run.err), run.err.constData());
@@ -87,7 +87,7 @@ private slots:
     void json_contains_the_exact_value()
     {
         m_plan.hosts.append({u"h"_s, kTricks});
-        const CliRun run = runVerb({u"check"_s, savedPlan(), u"--json"_s});
+        const CliRun run = runCliCommand({u"check"_s, savedPlan(), u"--json"_s});
         const QJsonArray issues = QJsonDocument::fromJson(run.out).array();
         QVERIFY(std::ranges::any_of(issues, [](const QJsonValue &issue) {
             return issue[u"message"_s].toString().contains(kTricks);
@@ -104,8 +104,8 @@ private slots:
         QByteArray tricked = *bytes;
         tricked.replace("\n", " # " + kTricks.toUtf8() + '\n');
         tricked.replace(" \\ # " + kTricks.toUtf8(), " \\");
-        QVERIFY_OK(writeFile(launcher, "#!/bin/sh\n" + tricked, kPublicFile));
-        const CliRun run = runVerb({u"diff"_s, savedPlan(), u"--node"_s, node.id});
+        QVERIFY_OK(writeFile(launcher, "#!/bin/sh\n" + tricked, kPublicFileMode));
+        const CliRun run = runCliCommand({u"diff"_s, savedPlan(), u"--node"_s, node.id});
         QVERIFY2(run.out.contains("wso2server.sh"), run.err.constData());
         QVERIFY2(isPlain(run.out), run.out.constData());
         QVERIFY2(isPlain(run.err), run.err.constData());
@@ -117,12 +117,12 @@ private slots:
         const QString log = m_folder->filePath(u"a.log"_s);
         const QByteArray event = "TID: [-1] [] [2016-01-01 00:00:00,000] ERROR {a.B} - " +
                                  kTricks.toUtf8() + " {a.B}\n" + kTricks.toUtf8() + '\n';
-        QVERIFY_OK(writeFile(log, event.repeated(3), kPublicFile));
+        QVERIFY_OK(writeFile(log, event.repeated(3), kPublicFileMode));
         for (const QString &asJson : {u"--json"_s, QString()}) {
             QStringList arguments{u"verify"_s, savedPlan(), u"--logs"_s, node.id + u'=' + log};
             if (!asJson.isEmpty())
                 arguments.append(asJson);
-            const CliRun run = runVerb(arguments);
+            const CliRun run = runCliCommand(arguments);
             QVERIFY((run.out + run.err).contains("log.errors"));
             QVERIFY2(isPlain(run.out), run.out.constData());
             QVERIFY2(isPlain(run.err), run.err.constData());
@@ -131,7 +131,7 @@ private slots:
 
     void import_prints_exact_values_without_control_sequences()
     {
-        const CliRun applied = runVerb({u"apply"_s, savedPlan()});
+        const CliRun applied = runCliCommand({u"apply"_s, savedPlan()});
         QVERIFY2(applied.exitCode == ExitDone, applied.err.constData());
         const QString axis2 = m_plan.nodes.first().home + u"/repository/conf/axis2/axis2.xml"_s;
         const Result<QByteArray> bytes = readFile(axis2);
@@ -139,8 +139,8 @@ private slots:
         QByteArray tricked = *bytes;
         tricked.replace(m_plan.cluster.domain.toUtf8(), u"a\u009b\u202eb"_s.toUtf8());
         QVERIFY(tricked != *bytes);
-        QVERIFY_OK(writeFile(axis2, tricked, kPublicFile));
-        const CliRun run = runVerb({u"import"_s, m_plan.nodes.first().home});
+        QVERIFY_OK(writeFile(axis2, tricked, kPublicFileMode));
+        const CliRun run = runCliCommand({u"import"_s, m_plan.nodes.first().home});
         QVERIFY2(isPlain(run.out), run.out.constData());
         QVERIFY2(isPlain(run.err), run.err.constData());
         const Result<ClusterPlan> plan = planFromJson(run.out, u"out"_s);
@@ -152,7 +152,7 @@ private:
     QString savedPlan() const
     {
         const QString file = test::samplePlanFile(m_folder->path());
-        if (!writeFile(file, planToJson(m_plan), kPublicFile))
+        if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             qFatal("cannot write the plan");
         return file;
     }

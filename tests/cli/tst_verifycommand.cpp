@@ -22,7 +22,7 @@ namespace das {
 
 using test::CliRun;
 using test::LogCluster;
-using test::runVerb;
+using test::runCliCommand;
 
 class TestVerifyCommand : public QObject {
     Q_OBJECT
@@ -145,8 +145,8 @@ private slots:
         write(logOf(u"indexer1"_s), "not this one\n");
         const CliRun both = verify({u"--logs"_s, u"dashboard="_s + moved, u"indexer1="_s + other});
         QVERIFY2(both.exitCode == ExitDone, both.err.constData());
-        const CliRun repeated = runVerb({u"verify"_s, u"--logs"_s, u"dashboard="_s + moved,
-                                         u"--logs"_s, u"indexer1="_s + other, planFile()});
+        const CliRun repeated = runCliCommand({u"verify"_s, u"--logs"_s, u"dashboard="_s + moved,
+                                               u"--logs"_s, u"indexer1="_s + other, planFile()});
         QVERIFY2(repeated.exitCode == ExitDone, repeated.err.constData());
     }
 
@@ -306,12 +306,12 @@ private:
     static void write(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
-        QVERIFY_OK(writeFile(path, bytes, kPublicFile));
+        QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
     CliRun verify(const QStringList &more = {}) const
     {
-        return runVerb(QStringList{u"verify"_s, planFile()} + more);
+        return runCliCommand(QStringList{u"verify"_s, planFile()} + more);
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

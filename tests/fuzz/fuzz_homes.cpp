@@ -29,7 +29,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     static const QStringList files = samplePackFiles();
     static const std::unique_ptr<const PackSource> sample = samplePack();
     static const EmptyPack nothing{};
-    static const ProductProfile *profile = profileById(kSamplePackProduct);
+    static const ProductProfile *profile = profileById(kSamplePackProductId);
 
     FuzzedDataProvider input(data, size);
     const qsizetype file = input.ConsumeIntegral<uint8_t>() % files.size();

@@ -12,7 +12,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const Result<QList<Snapshot>> all = readSnapshots(fuzz::bytesOf(data, size), u"file"_s);
     for (const Snapshot &snapshot : all.value_or(QList<Snapshot>())) {
-        fuzz::require(std::ranges::all_of(snapshot.files.keys(), isPathBelow),
+        fuzz::require(std::ranges::all_of(snapshot.files.keys(), isSafeRelativePath),
                       u"no file leaves the home"_s);
         const Result<QList<Snapshot>> again = readSnapshots(snapshot.bytes, u"file"_s);
         fuzz::require(again && again->size() == 1 && again->first().files == snapshot.files,

@@ -11,12 +11,12 @@ namespace {
 /// The element, one of its attributes, or an attribute or a child `name` that it may have.
 XmlPath placeAt(const XmlIndex &index, int element, qsizetype which, const QString &name)
 {
-    XmlPath place = test::pathTo(index, element);
+    XmlPath place = test::xmlPathToElement(index, element);
     const QList<XmlAttribute> &attributes = index.element(element).attributes;
     if (which == 1)
         place.attribute = name;
     else if (which == 2)
-        (place = test::withoutChildren(place)).steps.append({name, {}});
+        (place = test::withoutChildPredicates(place)).steps.append({name, {}});
     else if (which - 3 < attributes.size() && which >= 3)
         place.attribute = attributes[which - 3].name;
     return place;

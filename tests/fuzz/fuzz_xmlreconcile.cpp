@@ -41,12 +41,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
         return 0;
     const Result<XmlIndex> index = XmlIndex::build(*source);
     const int id = int(element % index->elements().size());
-    XmlPath place = test::withoutChildren(test::pathTo(*index, id));
+    XmlPath place = test::withoutChildPredicates(test::xmlPathToElement(*index, id));
     if (op.verb == EditVerb::Ensure) {
         op.value = fragment;
         place.steps.append(stepTo(fragment, byAttribute));
         if (const auto &children = index->element(id).children; sibling < children.size())
-            op.insertAfter = test::pathTo(*index, children[sibling]).text();
+            op.insertAfter = test::xmlPathToElement(*index, children[sibling]).text();
     }
     op.location = place.text();
     // An edit may be refused. checkedEdit() itself aborts if a result is wrong.

@@ -42,7 +42,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
         return 0;
     const Result<ZipArchive> archive = openZip(file.path());
     fuzz::require(archive.has_value(), u"a zip can be opened twice"_s);
-    const Result<ZipIndex> index = indexOf(archive->get(), file.path());
+    const Result<ZipIndex> index = buildZipIndex(archive->get(), file.path());
     fuzz::require(index.has_value(), u"a zip's entries can be listed twice"_s);
     QStringList names = index->entries.keys();
     names.sort();

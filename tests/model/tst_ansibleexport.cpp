@@ -66,7 +66,7 @@ class TestAnsibleExport : public QObject {
     QTemporaryDir m_folder;
     ClusterPlan m_plan;
 
-    static const ProductProfile &profile() { return *profileById(kSamplePackProduct); }
+    static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
     QString out() const { return m_folder.filePath(u"out"_s); }
 
     Result<WrittenExport> write(const Progress &progress = {}) const
@@ -85,7 +85,7 @@ private slots:
     void init()
     {
         QVERIFY(QDir(out()).removeRecursively());
-        m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
+        m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     }
 
     void result_lists_exactly_the_written_files()
@@ -262,8 +262,8 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QVERIFY_OK(write());
         const QByteArray own = "vault_mysql_password: x\n";
         for (const QString &name : {u"vault.yml"_s, u"settings.yml"_s})
-            QVERIFY_OK(writeFile(out() + u"/group_vars/all/"_s + name, own, kPublicFile));
-        QVERIFY_OK(writeFile(out() + u"/inventory.yml"_s, own, kPublicFile));
+            QVERIFY_OK(writeFile(out() + u"/group_vars/all/"_s + name, own, kPublicFileMode));
+        QVERIFY_OK(writeFile(out() + u"/inventory.yml"_s, own, kPublicFileMode));
         QVERIFY_OK(write());
         QCOMPARE(readFile(out() + u"/group_vars/all/vault.yml"_s).value(), own);
         QCOMPARE(readFile(out() + u"/group_vars/all/settings.yml"_s).value(), own);
@@ -276,7 +276,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QVERIFY_ERROR(write([](int done) { return done < 3; }), u"stopped; nothing was changed"_s);
         QVERIFY(!QFileInfo::exists(out()));
         QVERIFY(QDir().mkpath(out()));
-        QVERIFY_OK(writeFile(out() + u"/host_vars"_s, "mine", kPublicFile));
+        QVERIFY_OK(writeFile(out() + u"/host_vars"_s, "mine", kPublicFileMode));
         QVERIFY_ERROR(write(), u"is not a folder"_s);
         QCOMPARE(filesBelow(out()), (QMap<QString, QByteArray>{{u"host_vars"_s, "mine"}}));
         QVERIFY(QDir(out()).isEmpty(QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden));
@@ -324,7 +324,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
                       "cd \"${1#*=}\" && echo $$ >wso2carbon.pid\n"
                       "echo 'WSO2 Carbon started in 1 sec' >>repository/logs/wso2carbon.log\n"
                       "while :; do sleep 0.1; done\n",
-                      kPublicFile));
+                      kPublicFileMode));
         const QString start = u"sh '%1' '-Dcarbon.home=%2' >/dev/null 2>&1 &"_s.arg(server, home);
         const QString pidFile = home + u"/wso2carbon.pid"_s;
         QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, start}), 0);

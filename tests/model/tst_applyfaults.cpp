@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptHome;
+using test::BundleScriptFixture;
 using test::ScriptRun;
 using test::Tree;
 
@@ -193,7 +193,7 @@ private:
     /// A home at `place`, and what it is before and after.
     void use(const QString &place)
     {
-        m = std::make_unique<ScriptHome>(place, 0); // whose scripts run in one process
+        m = std::make_unique<BundleScriptFixture>(place, 0); // whose scripts run in one process
         m_old = tree(m->home);
         QCOMPARE(m->run(kShell, u"apply.sh"_s).exitCode, 0);
         m_new = tree(m->home);
@@ -203,7 +203,10 @@ private:
         makeTools();
     }
 
-    static Tree tree(const QString &home) { return test::withoutTimes(test::snapshotTree(home)); }
+    static Tree tree(const QString &home)
+    {
+        return test::withoutModificationTimes(test::snapshotTree(home));
+    }
     bool isAs(const Tree &expected) const
     {
         return test::firstDifference(tree(m->home), expected).isEmpty();
@@ -244,8 +247,9 @@ private:
     /// was left.
     bool isCut(const QString &script, int point, const QString &action) const
     {
-        ScriptHome::put(m->folder.filePath(u"count"_s), QByteArray::number(point) + '\n');
-        ScriptHome::put(m->folder.filePath(u"deed"_s), action.toUtf8() + '\n');
+        BundleScriptFixture::createFile(m->folder.filePath(u"count"_s),
+                                        QByteArray::number(point) + '\n');
+        BundleScriptFixture::createFile(m->folder.filePath(u"deed"_s), action.toUtf8() + '\n');
         const ScriptRun run =
             m->run(kShell, script, {}, m->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
         return run.exitCode == -1;
@@ -266,12 +270,13 @@ private:
             const QString tool = m->folder.filePath(u"tools/"_s + name);
             const QString program = QFileInfo::exists(tool) ? QString() : test::findProgram(name);
             if (!program.isEmpty())
-                ScriptHome::put(tool, counting.arg(m->folder.path(), program).toUtf8(), 0755);
+                BundleScriptFixture::createFile(
+                    tool, counting.arg(m->folder.path(), program).toUtf8(), 0755);
         }
     }
 
     QTemporaryDir m_folder;
-    std::unique_ptr<ScriptHome> m;
+    std::unique_ptr<BundleScriptFixture> m;
     Tree m_old;
     Tree m_new;
 };

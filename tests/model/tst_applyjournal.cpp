@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptHome;
+using test::BundleScriptFixture;
 using test::ScriptRun;
 using test::Tree;
 
@@ -40,7 +40,7 @@ private slots:
 
     void init()
     {
-        m = std::make_unique<ScriptHome>();
+        m = std::make_unique<BundleScriptFixture>();
         m_stock = tree();
     }
 
@@ -70,13 +70,13 @@ private slots:
         for (const QString &path : {m->config, m->launcher}) {
             changePlan();
             const QByteArray written = readFile(m->home + u'/' + path).value();
-            ScriptHome::put(m->home + u'/' + path, "by hand");
+            BundleScriptFixture::createFile(m->home + u'/' + path, "by hand");
             const Tree before = tree();
             const ScriptRun refused = apply();
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.output.contains(path + u" is neither"_s), qPrintable(refused.output));
             QCOMPARE(test::firstDifference(tree(), before), QString());
-            ScriptHome::put(m->home + u'/' + path, written);
+            BundleScriptFixture::createFile(m->home + u'/' + path, written);
         }
     }
 
@@ -84,14 +84,14 @@ private slots:
     {
         QCOMPARE(apply().exitCode, 0);
         const Tree before = tree();
-        ScriptHome::put(newestWrite() + u"/files/"_s + m->launcher, {});
+        BundleScriptFixture::createFile(newestWrite() + u"/files/"_s + m->launcher, {});
         const ScriptRun refused = rollback();
         QCOMPARE(refused.exitCode, 3);
         QVERIFY2(refused.output.contains(m->launcher + u" is damaged"_s) &&
                      refused.output.contains(u"were restored"_s),
                  qPrintable(refused.output));
         QCOMPARE(test::firstDifference(tree(), before), QString());
-        ScriptHome::put(newestWrite() + u"/list"_s, {});
+        BundleScriptFixture::createFile(newestWrite() + u"/list"_s, {});
         QVERIFY(rollback().output.contains(u"its list is empty"_s));
     }
 
@@ -99,8 +99,8 @@ private slots:
     {
         const QString lock = m->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
-        ScriptHome::put(lock + QString::number(::getpid()) + host, {});
-        m->setOwner(ScriptHome::kOwner);
+        BundleScriptFixture::createFile(lock + QString::number(::getpid()) + host, {});
+        m->setOwner(BundleScriptFixture::kOwnerUid);
         for (const QString &script : {u"apply.sh"_s, u"rollback.sh"_s}) {
             const ScriptRun refused = run(script);
             QCOMPARE(refused.exitCode, 2);
@@ -115,8 +115,8 @@ private slots:
         const qint64 process = gone.processId();
         QVERIFY(gone.waitForFinished());
         QVERIFY(QDir(lock).removeRecursively());
-        ScriptHome::put(lock + QString::number(process) + host, {});
-        m->setOwner(ScriptHome::kOwner);
+        BundleScriptFixture::createFile(lock + QString::number(process) + host, {});
+        m->setOwner(BundleScriptFixture::kOwnerUid);
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(!QFileInfo::exists(lock));
     }
@@ -138,13 +138,13 @@ private slots:
     void owner_can_roll_back_what_root_applied()
     {
         QCOMPARE(apply().exitCode, 0);
-        const ScriptRun back = run(u"rollback.sh"_s, {}, asUser(ScriptHome::kOwner));
+        const ScriptRun back = run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kOwnerUid));
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         QCOMPARE(test::firstDifference(tree(), m_stock), QString());
         // As earlier versions left it.
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m->home + u"/das-setup-backup"_s), 0, 0), 0);
-        const ScriptRun refused = run(u"rollback.sh"_s, {}, asUser(ScriptHome::kOwner));
+        const ScriptRun refused = run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kOwnerUid));
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(u"cannot be read"_s) ||
                      refused.output.contains(u"Check disk space"_s),
@@ -167,7 +167,7 @@ private slots:
     {
         m->changes.files.first().mode = 0600;
         m->unpack();
-        ScriptHome::put(m->home + u'/' + m->config, "changed\n", 0644);
+        BundleScriptFixture::createFile(m->home + u'/' + m->config, "changed\n", 0644);
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(tree()[m->config].mode & 0777U, 0600U);
     }
@@ -195,7 +195,7 @@ private:
     }
     ScriptRun apply() const { return run(u"apply.sh"_s); }
     ScriptRun rollback() const { return run(u"rollback.sh"_s); }
-    Tree tree() const { return test::withoutTimes(test::snapshotTree(m->home)); }
+    Tree tree() const { return test::withoutModificationTimes(test::snapshotTree(m->home)); }
 
     void changePlan() const
     {
@@ -216,7 +216,7 @@ private:
         return backups.filePath(backups.entryList({u"*Z-*"_s}, QDir::Dirs, QDir::Name).last());
     }
 
-    std::unique_ptr<ScriptHome> m;
+    std::unique_ptr<BundleScriptFixture> m;
     Tree m_stock;
 };
 

@@ -187,9 +187,9 @@ private slots:
     {
         test::setFaultPoint(InjectedFault::None, 0);
         QVERIFY_OK(applyToHomes(changes(), {}));
-        QCOMPARE(test::renamesAtRisk(), 0);
+        QCOMPARE(test::crashUnsafeRenameCount(), 0);
         QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
-        QCOMPARE(test::renamesAtRisk(), 0);
+        QCOMPARE(test::crashUnsafeRenameCount(), 0);
     }
 
     void failure_at_any_call_restores_all_files_data()
@@ -246,7 +246,7 @@ private:
     bool isNew()
     {
         for (const HomeChanges &home : changes()) {
-            Tree expected = test::withoutTimes(m_oldHomes.value(home.home));
+            Tree expected = test::withoutModificationTimes(m_oldHomes.value(home.home));
             expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressed);
             const QString carbon =
                 home.home.endsWith(homeName(1)) ? u"common/carbon.xml"_s : u"conf/carbon.xml"_s;
@@ -257,8 +257,8 @@ private:
             test::TreeEntry jar = expected[u"bin/version.txt"_s];
             jar.content = "jar";
             expected.insert(u"lib/ext/driver.jar"_s, jar);
-            m_difference =
-                test::firstDifference(test::withoutTimes(test::snapshotTree(home.home)), expected);
+            m_difference = test::firstDifference(
+                test::withoutModificationTimes(test::snapshotTree(home.home)), expected);
             if (!m_difference.isEmpty())
                 return false;
         }

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptHome;
+using test::BundleScriptFixture;
 using test::ScriptRun;
 
 namespace {
@@ -62,7 +62,7 @@ QStringList snapshot(const QString &folder)
 class TestApplyScript : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<ScriptHome> m;
+    std::unique_ptr<BundleScriptFixture> m;
 
     ScriptRun run(const QString &script, const QStringList &options = {},
                   const QString &path = {}) const
@@ -95,7 +95,7 @@ class TestApplyScript : public QObject {
     }
 
 private slots:
-    void init() { m = std::make_unique<ScriptHome>(); }
+    void init() { m = std::make_unique<BundleScriptFixture>(); }
 
     void files_are_installed_with_their_modes_and_owner_data() { shells(); }
     void files_are_installed_with_their_modes_and_owner()
@@ -104,11 +104,11 @@ private slots:
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0640U);
-        QCOMPARE(ownerOf(m->home + u'/' + m->config), ScriptHome::kOwner);
+        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kOwnerUid);
         QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
         QCOMPARE(bytesOf(m->home + u'/' + m->jar), QByteArray("j\0r", 3));
         QCOMPARE(modeOf(m->home + u'/' + m->jar), 0644U);
-        QCOMPARE(ownerOf(m->home + u'/' + m->jar), ScriptHome::kOwner);
+        QCOMPARE(ownerOf(m->home + u'/' + m->jar), BundleScriptFixture::kOwnerUid);
         QCOMPARE(modeOf(m->home + u"/das-setup-backup"_s), 0700U);
         QVERIFY(snapshot(m->home).filter(u"das-setup-new"_s).isEmpty());
     }
@@ -134,7 +134,7 @@ private slots:
             return apply().exitCode;
         };
         QCOMPARE(apply().exitCode, 0);
-        ScriptHome::put(m->home + u'/' + m->config, "edited\n");
+        BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited\n");
         QCOMPARE(applied("edited\n", "edited, changed\n"), 0);
         QCOMPARE(applied("stock\n", "changed again\n"), 2);
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("edited, changed\n"));
@@ -154,7 +154,7 @@ private slots:
         QCOMPARE(apply().exitCode, 0);
         check(u"apply.sh"_s, 0);
         check(u"rollback.sh"_s, 1);
-        ScriptHome::put(m->home + u'/' + m->config, "edited");
+        BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited");
         check(u"apply.sh"_s, 2);
         check(u"rollback.sh"_s, 2);
     }
@@ -176,7 +176,7 @@ private slots:
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         QCOMPARE(withoutBackups(), before);
         QVERIFY(!QFileInfo::exists(m->home + u'/' + m->jar));
-        QCOMPARE(ownerOf(m->home + u'/' + m->config), ScriptHome::kOwner);
+        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kOwnerUid);
         const ScriptRun again = rollback();
         QCOMPARE(again.exitCode, 0);
         QVERIFY2(again.output.contains(u"no backup to restore"_s), qPrintable(again.output));
@@ -203,7 +203,7 @@ private slots:
     {
         m->changes.files.first().mode = 0600;
         m->unpack();
-        QVERIFY(QFile::setPermissions(m->home + u'/' + m->config, kPublicFile));
+        QVERIFY(QFile::setPermissions(m->home + u'/' + m->config, kPublicFileMode));
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0600U);
         QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
@@ -242,8 +242,8 @@ private slots:
         const bool isHome = path.startsWith(u"home/"_s);
         const QString file =
             isHome ? m->home + path.mid(4) : m->bundle + path.mid(QStringView(u"bundle").size());
-        ScriptHome::put(file, bytes);
-        m->setOwner(ScriptHome::kOwner);
+        BundleScriptFixture::createFile(file, bytes);
+        m->setOwner(BundleScriptFixture::kOwnerUid);
         const QStringList before = snapshot(m->home);
         const ScriptRun refused = apply();
         QCOMPARE(refused.exitCode, 2);
@@ -254,7 +254,8 @@ private slots:
     void home_without_a_version_is_recognised_by_its_files_data() { shells(); }
     void home_without_a_version_is_recognised_by_its_files()
     {
-        ScriptHome::put(m->home + u"/bin/version.txt"_s, "${product.name} v${product.version}\n");
+        BundleScriptFixture::createFile(m->home + u"/bin/version.txt"_s,
+                                        "${product.name} v${product.version}\n");
         const ScriptRun applied = apply();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
     }
@@ -276,7 +277,7 @@ private slots:
     void rollback_of_an_edited_file_needs_force()
     {
         QCOMPARE(apply().exitCode, 0);
-        ScriptHome::put(m->home + u'/' + m->config, "edited");
+        BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited");
         const QStringList before = snapshot(m->home);
         const ScriptRun refused = rollback();
         QCOMPARE(refused.exitCode, 2);
@@ -297,7 +298,7 @@ private slots:
     {
         // An mv that fails for the jar, the last file.
         const QString tools = m->folder.filePath(u"tools"_s);
-        ScriptHome::put(
+        BundleScriptFixture::createFile(
             tools + u"/mv"_s,
             "#!/bin/sh\nfor a; do case $a in *.jar) exit 1;; esac; done\nexec /bin/mv \"$@\"\n",
             0755);
@@ -321,7 +322,7 @@ private slots:
         QVERIFY(apply().output.contains(u"is up to date"_s));
         QCOMPARE(rollback().exitCode, 0);
         QVERIFY(!QFileInfo(link).isSymLink());
-        ScriptHome::put(link, "something else");
+        BundleScriptFixture::createFile(link, "something else");
         const QStringList before = snapshot(m->home);
         const ScriptRun refused = apply();
         QCOMPARE(refused.exitCode, 2);
@@ -333,7 +334,7 @@ private slots:
     void undo_recreates_a_link_that_the_backup_removed()
     {
         QCOMPARE(apply().exitCode, 0); // Without an older deployment, undo removes the link.
-        QCOMPARE(::chown(qPrintable(m->folder.path()), ScriptHome::kOwner, 0), 0);
+        QCOMPARE(::chown(qPrintable(m->folder.path()), BundleScriptFixture::kOwnerUid, 0), 0);
         const QString link = m->folder.filePath(u"link"_s);
         m->plan.spark.symbolicLink = link;
         m->unpack();
@@ -351,7 +352,7 @@ private slots:
     void rollback_does_not_write_into_a_foreign_symbolic_link_data() { shells(); }
     void rollback_does_not_write_into_a_foreign_symbolic_link()
     {
-        QCOMPARE(::chown(qPrintable(m->folder.path()), ScriptHome::kOwner, 0), 0);
+        QCOMPARE(::chown(qPrintable(m->folder.path()), BundleScriptFixture::kOwnerUid, 0), 0);
         const QString link = m->folder.filePath(u"link"_s);
         const QString others = m->folder.filePath(u"others"_s);
         m->plan.spark.symbolicLink = link;
@@ -371,7 +372,7 @@ private slots:
         const QString link = m->folder.filePath(u"link"_s); // in a folder of root
         m->plan.spark.symbolicLink = link;
         m->unpack();
-        const QString owner = QString::number(ScriptHome::kOwner);
+        const QString owner = QString::number(BundleScriptFixture::kOwnerUid);
         QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, owner, m->bundle}), 0);
         const QStringList before = snapshot(m->home);
         const ScriptRun refused =
@@ -389,7 +390,8 @@ private slots:
         QTest::addColumn<QStringList>("shell");
         QTest::addColumn<unsigned>("creator");
         QTest::newRow("dash, by root") << QStringList{u"/bin/dash"_s} << 0U;
-        QTest::newRow("dash, by the owner") << QStringList{u"/bin/dash"_s} << ScriptHome::kOwner;
+        QTest::newRow("dash, by the owner")
+            << QStringList{u"/bin/dash"_s} << BundleScriptFixture::kOwnerUid;
         QTest::newRow("busybox sh, by root") << QStringList{u"busybox"_s, u"sh"_s} << 0U;
     }
     void folders_of_other_analyzers_are_linked_and_removed()
@@ -431,7 +433,7 @@ private slots:
     {
         const QString place = m->folder.filePath(u"place"_s);
         QVERIFY(QDir().mkpath(place));
-        QCOMPARE(::chown(qPrintable(place), ScriptHome::kOwner, 0), 0);
+        QCOMPARE(::chown(qPrintable(place), BundleScriptFixture::kOwnerUid, 0), 0);
         m->plan.spark.symbolicLink = place + u"/link"_s;
         addAnalyzer(place + u"/analyzer2/das"_s);
         QCOMPARE(apply().exitCode, 0);
@@ -444,7 +446,7 @@ private slots:
     void existing_link_or_installation_is_used_and_kept()
     {
         const QString place = m->folder.filePath(u"place"_s);
-        ScriptHome::put(place + u"/installed/bin/version.txt"_s, "another node\n");
+        BundleScriptFixture::createFile(place + u"/installed/bin/version.txt"_s, "another node\n");
         QVERIFY(QFile::link(m->home, place + u"/linked"_s));
         m->plan.spark.symbolicLink = place + u"/linked"_s;
         addAnalyzer(place + u"/installed"_s);
@@ -459,7 +461,7 @@ private slots:
     void other_folder_at_the_path_of_a_link_is_refused()
     {
         const QString folder = m->folder.filePath(u"analyzer2"_s);
-        ScriptHome::put(folder + u"/notes"_s, "not an installation\n");
+        BundleScriptFixture::createFile(folder + u"/notes"_s, "not an installation\n");
         addAnalyzer(folder);
         const QStringList before = snapshot(m->home) + snapshot(folder);
         const ScriptRun refused = apply();

@@ -107,7 +107,7 @@ private slots:
         QVERIFY_OK(writeBundles(m_work, folder.path()));
         const QString runbook = folder.filePath(u"cluster/RUNBOOK.md"_s);
         const QByteArray own = *readFile(runbook) + "Ask Ana for the keys.\n";
-        QVERIFY_OK(writeFile(runbook, own, kPublicFile));
+        QVERIFY_OK(writeFile(runbook, own, kPublicFileMode));
         ClusterWork changed = m_work;
         changed.plan.cluster.domain = u"other"_s; // and with it each file of the folder but the SQL
         const Result<WrittenExport> written = writeBundles(changed, folder.path());
@@ -142,7 +142,7 @@ private slots:
 
         // A failure at the last leaves what was kept.
         const QByteArray kept = *readFile(sql + u'~');
-        QVERIFY_OK(writeFile(sql, "edited", kPublicFile));
+        QVERIFY_OK(writeFile(sql, "edited", kPublicFileMode));
         QVERIFY(QDir().mkpath(folder.filePath(u"renamed.zip~"_s)));
         QVERIFY_ERROR(writeBundles(m_work, folder.path()), u"cannot be replaced"_s);
         QCOMPARE(*readFile(sql), QByteArray("edited"));
@@ -153,7 +153,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString older = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
-        QVERIFY_OK(writeFile(older, "older", kPrivateFile));
+        QVERIFY_OK(writeFile(older, "older", kPrivateFileMode));
         const QString inTheWay = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
         QVERIFY(QDir().mkpath(inTheWay));
         const QStringList before = entriesOf(folder.path());
@@ -166,7 +166,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString older = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
-        QVERIFY_OK(writeFile(older, "older", kPrivateFile));
+        QVERIFY_OK(writeFile(older, "older", kPrivateFileMode));
         QVERIFY(QFile::link(u"nowhere"_s, folder.filePath(u"cluster"_s)));
         const QStringList before = entriesOf(folder.path());
         QVERIFY_ERROR(writeBundles(m_work, folder.path()), u"cannot be replaced"_s);
@@ -181,7 +181,7 @@ private slots:
         const pid_t killed = ::fork();
         if (killed == 0) {
             StagedFolder stage(target.path(), m_work);
-            stage.add(u"node.zip"_s, "password", kPrivateFile);
+            stage.add(u"node.zip"_s, "password", kPrivateFileMode);
             ::_exit(0);
         }
         QCOMPARE(::waitpid(killed, nullptr, 0), killed);
@@ -191,7 +191,7 @@ private slots:
         QCOMPARE(hidden().size(), 2);
         {
             StagedFolder next(target.path(), m_work);
-            next.add(u"node.zip"_s, "password", kPrivateFile);
+            next.add(u"node.zip"_s, "password", kPrivateFileMode);
             QVERIFY_OK(next.place());
         }
         QCOMPARE(hidden().size(), 1);
@@ -220,7 +220,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"file"_s);
-        QVERIFY_OK(writeFile(file, "x", kPublicFile));
+        QVERIFY_OK(writeFile(file, "x", kPublicFileMode));
         QVERIFY_ERROR(writeBundles(m_work, file), file);
         QCOMPARE(*readFile(file), QByteArray("x"));
     }

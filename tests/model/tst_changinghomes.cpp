@@ -19,7 +19,7 @@ const QString kServer = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
 
 Homes pair()
 {
-    return Homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+    return Homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
 }
 
 } // namespace
@@ -31,7 +31,7 @@ class TestChangingHomes : public QObject {
 private slots:
     void presenter_node_stays_in_ha_mode()
     {
-        Homes homes(test::guidePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
         const QString file = u"repository/conf/event-processor.xml"_s;
         const qsizetype node = homes.plan.nodes.size() - 1;
         homes.edit(
@@ -46,7 +46,7 @@ private slots:
     {
         Homes homes = pair();
         const QString launcher = homes.opened.profile->launcher;
-        homes.editAll(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
+        homes.replaceOnAllNodes(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
         QCOMPARE(std::exchange(homes.plan.nodes[0].portOffset, 5), 2);
         const QList<FileChange> files = homes.changes(0).value().files;
@@ -57,7 +57,8 @@ private slots:
     void port_offset_from_a_shell_variable_is_kept()
     {
         Homes homes = pair();
-        homes.editAll(homes.opened.profile->launcher, u"-Xms"_s, u"-DportOffset=$OFFSET -Xms"_s);
+        homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms"_s,
+                                u"-DportOffset=$OFFSET -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
         QCOMPARE(homes.changes(0).value().files.size(), 0);
     }
@@ -65,7 +66,7 @@ private slots:
     void heap_size_is_refused_if_the_minimum_heap_is_not_a_number()
     {
         Homes homes = pair();
-        homes.editAll(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
+        homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
         homes.plan.nodes[0].heapSize = u"2g"_s;
         QVERIFY_ERROR(homes.changes(0), u"-Xms is not a number"_s);
     }
@@ -73,7 +74,7 @@ private slots:
     void datasource_left_on_the_old_server_is_reported()
     {
         Homes homes = pair();
-        homes.editAll(
+        homes.replaceOnAllNodes(
             kMaster, u"</datasources>"_s,
             u"<datasource><name>REPORTS</name><definition><configuration><url>%1</url>"
             "<username>root</username></configuration></definition></datasource></datasources>"_s
@@ -101,8 +102,8 @@ private slots:
     void user_store_left_on_the_old_server_is_reported()
     {
         Homes homes = pair();
-        homes.editAll(kUsers, u"</Realm>"_s,
-                      u"<Property name='url'>%1</Property></Realm>"_s.arg(kServer));
+        homes.replaceOnAllNodes(kUsers, u"</Realm>"_s,
+                                u"<Property name='url'>%1</Property></Realm>"_s.arg(kServer));
         QCOMPARE(homes.changes(0).value().notes, QStringList());
         homes.plan.connection().host = u"192.0.2.60"_s;
         QCOMPARE(homes.changes(0).value().notes.filter(kUsers).size(), 1);
@@ -121,7 +122,7 @@ private slots:
     void password_in_a_url_is_not_lost()
     {
         Homes homes = pair();
-        homes.editAll(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
+        homes.replaceOnAllNodes(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
         QCOMPARE(homes.changes(0, {}).value().files.size(), 0);
         homes.plan.databases.metrics.name = u"other"_s;
         QVERIFY_ERROR(homes.changes(0, {}), u"databases.metrics.password is missing"_s);
@@ -130,7 +131,7 @@ private slots:
     void password_from_a_system_property_is_kept()
     {
         Homes homes = pair();
-        homes.editAll(kMetrics, u"db-secret"_s, u"${db.password}"_s);
+        homes.replaceOnAllNodes(kMetrics, u"db-secret"_s, u"${db.password}"_s);
         const Result<NodeChanges> changes = homes.changes(0);
         QVERIFY_OK(changes);
         QCOMPARE(changes->files.size(), 0);
@@ -140,7 +141,7 @@ private slots:
     void shared_datasource_cannot_get_two_databases()
     {
         Homes homes = pair();
-        homes.editAll(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
+        homes.replaceOnAllNodes(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
         QVERIFY_ERROR(homes.changes(0), u"share the datasource WSO2_DAS_REG"_s);
         homes.plan.databases.users.name = homes.plan.databases.registry.name;
         QCOMPARE(homes.changes(0).value().files.size(), 0);

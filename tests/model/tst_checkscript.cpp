@@ -9,14 +9,14 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptHome;
+using test::BundleScriptFixture;
 using test::ScriptRun;
 
 /// check.sh and start.sh on this machine, where the plan's services are ports of 127.0.0.1.
 class TestCheckScript : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<ScriptHome> m;
+    std::unique_ptr<BundleScriptFixture> m;
     QTcpServer m_service;
 
     ScriptRun check(const QByteArray &javaVersion = "1.8.0_292",
@@ -25,8 +25,9 @@ class TestCheckScript : public QObject {
         QFETCH(const QStringList, shell);
         m->unpack();
         const QString java = m->folder.filePath(u"jdk"_s);
-        ScriptHome::put(java + u"/bin/java"_s,
-                        "#!/bin/sh\necho 'openjdk version \"" + javaVersion + "\"' >&2\n", 0755);
+        BundleScriptFixture::createFile(
+            java + u"/bin/java"_s,
+            "#!/bin/sh\necho 'openjdk version \"" + javaVersion + "\"' >&2\n", 0755);
         qputenv("JAVA_HOME", java.toLocal8Bit());
         return m->run(shell, u"check.sh"_s, options);
     }
@@ -48,7 +49,7 @@ class TestCheckScript : public QObject {
 private slots:
     void init()
     {
-        m = std::make_unique<ScriptHome>();
+        m = std::make_unique<BundleScriptFixture>();
         QVERIFY(m_service.isListening() || m_service.listen(QHostAddress::LocalHost));
         m->node.ip = u"127.0.0.1"_s;
         m->node.port = freePort();
@@ -121,8 +122,9 @@ private slots:
     {
         const QByteArray path = qgetenv("PATH");
         const auto restore = qScopeGuard([&path] { qputenv("PATH", path); });
-        ScriptHome::put(m->folder.filePath(u"tools/getent"_s),
-                        "#!/bin/sh\necho wso2:x:999:999::/nonexistent:/bin/sh\n", 0755);
+        BundleScriptFixture::createFile(m->folder.filePath(u"tools/getent"_s),
+                                        "#!/bin/sh\necho wso2:x:999:999::/nonexistent:/bin/sh\n",
+                                        0755);
         qputenv("PATH", m->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
         const QString warning = u"warning  the SVN client needs /nonexistent/.subversion"_s;
         m->plan.deploymentSync.kind = SyncKind::None;
@@ -171,8 +173,8 @@ private slots:
     {
         const QByteArray path = qgetenv("PATH");
         const auto restore = qScopeGuard([&path] { qputenv("PATH", path); });
-        ScriptHome::put(m->folder.filePath(u"tools/uname"_s), "#!/bin/sh\necho own.invalid\n",
-                        0755);
+        BundleScriptFixture::createFile(m->folder.filePath(u"tools/uname"_s),
+                                        "#!/bin/sh\necho own.invalid\n", 0755);
         qputenv("PATH", m->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
         const QString advice =
             u"this host cannot resolve its own name: add the line \"127.0.0.1 own.invalid\""_s;
@@ -227,7 +229,7 @@ private slots:
         QVERIFY(run.output.contains(u"the server runs, as process %1\n"_s.arg(server.process())));
         // The file outlives it, and another process may get its number.
         const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
-        ScriptHome::put(m->home + u"/wso2carbon.pid"_s, own + '\n');
+        BundleScriptFixture::createFile(m->home + u"/wso2carbon.pid"_s, own + '\n');
         QCOMPARE(check().exitCode, 1);
     }
 
@@ -237,10 +239,10 @@ private slots:
         QFETCH(const QStringList, shell);
         m->plan.nodes[1].port = m_service.serverPort();
         m->unpack();
-        ScriptHome::put(m->home + u"/bin/wso2server.sh"_s,
-                        "[ -e wso2carbon.pid ] || echo \"started with $*\"\n");
+        BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s,
+                                        "[ -e wso2carbon.pid ] || echo \"started with $*\"\n");
         const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
-        ScriptHome::put(m->home + u"/wso2carbon.pid"_s, own + '\n');
+        BundleScriptFixture::createFile(m->home + u"/wso2carbon.pid"_s, own + '\n');
         m->setOwner(0);
         const ScriptRun start = m->run(shell, u"start.sh"_s);
         QVERIFY2(start.exitCode == 0, qPrintable(start.output));
@@ -261,7 +263,7 @@ private slots:
         m->plan.nodes[1].port = first.serverPort();
         first.close();
         m->unpack();
-        ScriptHome::put(m->home + u"/bin/wso2server.sh"_s, "echo started\n");
+        BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s, "echo started\n");
         m->setOwner(0);
         QProcess start;
         start.start(u"sh"_s, {m->bundle + u"/das-setup/start.sh"_s, m->home});
@@ -287,7 +289,7 @@ private slots:
     void bashrc_of_the_user_is_ignored_data() { shells(); }
     void bashrc_of_the_user_is_ignored()
     {
-        ScriptHome::put(m->folder.filePath(u".bashrc"_s), "exit 1\n");
+        BundleScriptFixture::createFile(m->folder.filePath(u".bashrc"_s), "exit 1\n");
         const QByteArray home = qgetenv("HOME");
         const auto restore = qScopeGuard([&home] {
             qputenv("HOME", home);

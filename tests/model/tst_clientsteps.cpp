@@ -166,7 +166,8 @@ private slots:
                                     u"-out"_s, name + u".pem"_s}),
                  0);
         const QByteArray key = *readFile(name + u".key"_s);
-        QVERIFY_OK(writeFile(name + u".pem"_s, key + *readFile(name + u".pem"_s), kPrivateFile));
+        QVERIFY_OK(
+            writeFile(name + u".pem"_s, key + *readFile(name + u".pem"_s), kPrivateFileMode));
 
         ClusterPlan plan = pairOf(u"wso2ei-6.1.1"_s);
         plan.nodes[0].hostName = plan.nodes[1].hostName = u"das.example.com"_s;
@@ -177,7 +178,7 @@ private slots:
         const QString file = folder.filePath(u"lines"_s);
         const QString all =
             QString::fromLatin1(frame).replace(u"FOLDER"_s, folder.path()).arg(lines);
-        QVERIFY_OK(writeFile(file, all.toUtf8(), kPrivateFile));
+        QVERIFY_OK(writeFile(file, all.toUtf8(), kPrivateFileMode));
         QProcess balancer;
         balancer.setProcessChannelMode(QProcess::MergedChannels);
         balancer.start(program, command.sliced(1) + QStringList(file));

@@ -284,7 +284,7 @@ private slots:
         QVERIFY(QFile::remove(plan.connection().driverJar));
         for (const QString &jar :
              QStringList{plan.connection().driverJar} + plan.deploymentSync.clientJars)
-            QVERIFY_OK(writeFile(jar, "jar", kPublicFile));
+            QVERIFY_OK(writeFile(jar, "jar", kPublicFileMode));
         const Result<NodeChanges> changes = changesOf(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(changes);
         for (const char *path : {"repository/components/lib/mysql-connector-java-5.1.49.jar",

@@ -112,8 +112,8 @@ private slots:
         QCOMPARE(master.count(u"<validationQuery>"_s + kind.validationQuery + u'<'), 3);
         QCOMPARE(master.contains(u"<username>userdb<"_s), kind.usesUserAsDatabase);
         const Result<NodeChanges> second =
-            computeChanges(*homes.opened.profile, plan, plan.nodes.first(), test::kHomeSecrets,
-                           *homes.opened.homes.front().pack);
+            computeChanges(*homes.opened.profile, plan, plan.nodes.first(),
+                           test::kInstalledPasswords, *homes.opened.homes.front().pack);
         QVERIFY_OK(second);
         QCOMPARE(second->files.size(), 0);
     }
@@ -123,7 +123,7 @@ private slots:
         DAS_NEEDS_STOCK();
         QTest::addColumn<QString>("tree");
         QTest::addColumn<QString>("type");
-        for (const QString &tree : test::stockTrees())
+        for (const QString &tree : test::unpackedPackNames())
             for (const QString &type : {u"sqlserver"_s, u"postgresql"_s, u"oracle"_s})
                 QTest::addRow("%s, %s", qPrintable(tree), qPrintable(type)) << tree << type;
     }
@@ -132,13 +132,13 @@ private slots:
     {
         QFETCH(const QString, tree);
         QFETCH(const QString, type);
-        const auto pack = openPack(test::stockFolder() + u'/' + tree);
+        const auto pack = openPack(test::unpackedPacksFolder() + u'/' + tree);
         QVERIFY_OK(pack);
         const ProductProfile &profile = *profileById(tree);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
         changeType(plan.connection(), typeNamed(QLatin1StringView(type.toLatin1())));
         const Result<NodeChanges> changes =
-            computeChanges(profile, plan, plan.nodes.first(), test::kHomeSecrets, **pack);
+            computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, **pack);
         QVERIFY_OK(changes);
         const test::OverlayPack home(**pack, *changes);
         for (const QString &name : {u"rdbms-config.xml"_s, u"spark/spark-jdbc-config.xml"_s}) {
@@ -161,7 +161,7 @@ private slots:
             QCOMPARE(home.read(path)->value().bytes, expected);
         }
         const Result<NodeChanges> again =
-            computeChanges(profile, plan, plan.nodes.first(), test::kHomeSecrets, home);
+            computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, home);
         QVERIFY_OK(again);
         QCOMPARE(again->files.size(), 0);
     }

@@ -24,7 +24,7 @@ const QString kNewValue = u"n€w <&\"'> \\ value"_s;
 void rowPerStockFile(const QStringList &patterns)
 {
     QTest::addColumn<QString>("path");
-    const QDir stock(test::stockFolder());
+    const QDir stock(test::unpackedPacksFolder());
     QDirIterator files(stock.path(), patterns, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString path = files.next();
@@ -125,7 +125,7 @@ private slots:
         QVERIFY_OK(index);
         QStringList places;
         for (int id = 0; id < index->elements().size(); ++id) {
-            XmlPath place = test::pathTo(*index, id);
+            XmlPath place = test::xmlPathToElement(*index, id);
             if (index->find(place).size() != 1)
                 continue;
             if (index->element(id).children.isEmpty())
@@ -200,7 +200,8 @@ private slots:
         EditOp op = setOp(at);
         op.verb = EditVerb::Uncomment;
         op.value = value;
-        QDirIterator files(test::stockFolder(), {name}, QDir::Files, QDirIterator::Subdirectories);
+        QDirIterator files(test::unpackedPacksFolder(), {name}, QDir::Files,
+                           QDirIterator::Subdirectories);
         QVERIFY(files.hasNext());
         while (files.hasNext()) {
             const QString path = files.next();

@@ -77,7 +77,7 @@ private slots:
             return;
         const QTemporaryDir folder;
         const QString script = folder.filePath(u"script.sh"_s);
-        QVERIFY_OK(writeFile(script, read->after.value_or(read->before), kPublicFile));
+        QVERIFY_OK(writeFile(script, read->after.value_or(read->before), kPublicFileMode));
         QCOMPARE(QProcess::execute(u"sh"_s, {u"-n"_s, script}), 0);
     }
 };

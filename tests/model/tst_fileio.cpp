@@ -29,7 +29,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a"_s);
-        QVERIFY_OK(writeFile(path, "one\r\ntwo", kPublicFile));
+        QVERIFY_OK(writeFile(path, "one\r\ntwo", kPublicFileMode));
         const Result<QByteArray> read = readFile(path);
         QVERIFY_OK(read);
         QCOMPARE(*read, QByteArray("one\r\ntwo"));
@@ -39,14 +39,15 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"secret"_s);
-        QVERIFY_OK(writeFile(path, "x", kPrivateFile));
+        QVERIFY_OK(writeFile(path, "x", kPrivateFileMode));
         QCOMPARE(modeOf(path), 0600U);
     }
 
     void failed_write_leaves_nothing()
     {
         const QTemporaryDir folder;
-        QVERIFY_ERROR(writeFile(folder.filePath(u"missing/a"_s), "x", kPublicFile), u"missing/a"_s);
+        QVERIFY_ERROR(writeFile(folder.filePath(u"missing/a"_s), "x", kPublicFileMode),
+                      u"missing/a"_s);
         QCOMPARE(
             QDir(folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
             QStringList());
@@ -56,11 +57,11 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"shared"_s);
-        QVERIFY_OK(writeFile(path, "x", kPublicFile));
+        QVERIFY_OK(writeFile(path, "x", kPublicFileMode));
         QCOMPARE(::chmod(qPrintable(path), 0660), 0);
-        QVERIFY_OK(writeFile(path, "y", kPublicFile));
+        QVERIFY_OK(writeFile(path, "y", kPublicFileMode));
         QCOMPARE(modeOf(path), 0660U);
-        QVERIFY_OK(writeFile(path, "y", kPrivateFile));
+        QVERIFY_OK(writeFile(path, "y", kPrivateFileMode));
         QCOMPARE(modeOf(path), 0600U);
     }
 
@@ -74,7 +75,7 @@ private slots:
         QVERIFY(::symlink("real", qPrintable(link)) == 0 &&
                 ::symlink("below/link", qPrintable(first)) == 0);
         for (const char *text : {"new", "newer"}) { // where it leads to nothing yet, too
-            QVERIFY_OK(writeFile(first, text, kPublicFile));
+            QVERIFY_OK(writeFile(first, text, kPublicFileMode));
             QVERIFY(QFileInfo(first).isSymLink() && QFileInfo(link).isSymLink());
             QCOMPARE(*readFile(real), QByteArray(text));
         }
@@ -90,7 +91,7 @@ private slots:
         const QString link = folder.filePath(u"stdout"_s);
         QVERIFY(QFile::link(u"/proc/self/fd/%1"_s.arg(reader), link));
         for (const QString &name : {path, link}) {
-            QVERIFY_OK(writeFile(name, "plan", kPublicFile));
+            QVERIFY_OK(writeFile(name, "plan", kPublicFileMode));
             QByteArray got(5, '\0');
             QCOMPARE(::read(reader, got.data(), 5), 4);
             QCOMPARE(got.first(4), QByteArray("plan"));
@@ -103,9 +104,9 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"log"_s);
-        QVERIFY_OK(writeFile(path, "before\n", kPublicFile));
+        QVERIFY_OK(writeFile(path, "before\n", kPublicFileMode));
         const int output = ::open(qPrintable(path), O_WRONLY | O_APPEND);
-        QVERIFY_OK(writeFile(u"/dev/fd/%1"_s.arg(output), "plan\n", kPublicFile));
+        QVERIFY_OK(writeFile(u"/dev/fd/%1"_s.arg(output), "plan\n", kPublicFileMode));
         QCOMPARE(::write(output, "after\n", 6), 6);
         ::close(output);
         QCOMPARE(*readFile(path), QByteArray("before\nplan\nafter\n"));
@@ -115,7 +116,7 @@ private slots:
     {
         const int full = ::open("/dev/full", O_WRONLY);
         const QString path = u"/dev/fd/%1"_s.arg(full);
-        QVERIFY_ERROR(writeFile(path, "plan", kPublicFile), u"No space left"_s);
+        QVERIFY_ERROR(writeFile(path, "plan", kPublicFileMode), u"No space left"_s);
         ::close(full);
     }
 

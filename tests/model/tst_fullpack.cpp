@@ -81,10 +81,10 @@ class TestFullPack : public QObject {
     QTemporaryDir m_packs;
     QString m_odd;
     QString m_long; ///< long enough to be written in several steps
-    ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
+    ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     std::unique_ptr<QTemporaryDir> m_folder;
 
-    static const ProductProfile &profile() { return *profileById(kSamplePackProduct); }
+    static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
     QString out() const { return m_folder->filePath(u"a/b"_s); }
 
     QList<NodeChanges> changesOf(const QString &zip) const
@@ -118,7 +118,7 @@ private slots:
         QVERIFY(test::makePackZip(m_odd, {u"--odd"_s}));
         QVERIFY(test::makePackZip(m_long, {u"--megabytes"_s, u"6"_s, u"--files"_s, u"3"_s}));
         m_plan.connection().driverJar = m_packs.filePath(kDriver);
-        QVERIFY_OK(writeFile(m_plan.connection().driverJar, "jar", kPublicFile));
+        QVERIFY_OK(writeFile(m_plan.connection().driverJar, "jar", kPublicFileMode));
     }
 
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
@@ -153,8 +153,8 @@ private slots:
             changed.sort();
             added.sort();
             const test::ZipDifference difference = test::compareZips(zip, full);
-            QCOMPARE(difference.differing, changed);
-            QCOMPARE(difference.added, added);
+            QCOMPARE(difference.changedEntryNames, changed);
+            QCOMPARE(difference.addedEntryNames, added);
             QVERIFY(added.filter(kDriver).size() == 1 && difference.hasSameOrderAndComment);
             QVERIFY(unzipped({u"-t"_s, full}).contains("No errors detected"));
         }
@@ -187,7 +187,7 @@ private slots:
         QVERIFY_OK(write(zip));
         const test::ZipDifference difference = test::compareZips(zip, out() + u"/receiver1.zip"_s);
         QVERIFY(difference.hasSameOrderAndComment);
-        QCOMPARE(difference.differing.size() + difference.added.size(),
+        QCOMPARE(difference.changedEntryNames.size() + difference.addedEntryNames.size(),
                  changesOf(zip).first().files.size() + 6);
         QVERIFY(unzipped({u"-p"_s, out() + u"/receiver1.zip"_s, kTop + u"long.bin"_s}) ==
                 "in the long form");
@@ -252,9 +252,9 @@ private slots:
         QVERIFY_OK(write(source));
         const test::ZipDifference difference =
             test::compareZips(source, out() + u"/receiver1.zip"_s);
-        QCOMPARE(difference.added, QStringList());
-        QCOMPARE(difference.differing, (QStringList{kTop + u"das-setup/README.md"_s,
-                                                    kTop + u"das-setup/manifest.json"_s}));
+        QCOMPARE(difference.addedEntryNames, QStringList());
+        QCOMPARE(difference.changedEntryNames, (QStringList{kTop + u"das-setup/README.md"_s,
+                                                            kTop + u"das-setup/manifest.json"_s}));
     }
 
     void damaged_entry_is_reported()
@@ -267,7 +267,7 @@ private slots:
         const QByteArray name = kTop.toUtf8() + "stored.bin"; // no edit reads it
         const qsizetype content = bytes.indexOf(name) + name.size() + 100;
         bytes[content] = char(bytes[content] ^ 1);
-        QVERIFY_OK(writeFile(zip, bytes, kPublicFile));
+        QVERIFY_OK(writeFile(zip, bytes, kPublicFileMode));
         QVERIFY_ERROR(write(zip), u"stored.bin\" is damaged"_s);
         QVERIFY(!QFileInfo::exists(out()));
     }
@@ -382,7 +382,7 @@ private slots:
         if (bytes.isEmpty())
             QVERIFY(QDir().mkpath(source));
         else
-            QVERIFY_OK(writeFile(source, bytes, kPublicFile));
+            QVERIFY_OK(writeFile(source, bytes, kPublicFileMode));
         const Result<WrittenExport> written = write(source);
         QVERIFY_ERROR(written, message);
         QVERIFY(written.error().text().contains(source));
@@ -393,12 +393,12 @@ private slots:
     {
         const QString source = m_folder->filePath(u"source"_s);
         const QByteArray pack = readFile(m_long).value_or("");
-        QVERIFY_OK(writeFile(source, pack, kPublicFile));
+        QVERIFY_OK(writeFile(source, pack, kPublicFileMode));
         const QByteArray other = QByteArray(pack).replace("conf/carbon.xml", "conf/nothing.xm");
         bool isChanged = false;
         const auto change = [&](int done) {
             if (done + 1 == m_plan.nodes.size() && !isChanged)
-                isChanged = writeFile(source, other, kPublicFile).has_value();
+                isChanged = writeFile(source, other, kPublicFileMode).has_value();
             return true;
         };
         const Result<WrittenExport> written = write(source, change);

@@ -14,7 +14,8 @@ namespace {
 /// A response header, with its length before it.
 QByteArray header(quint64 callId, quint64 status, const QByteArray &more = {})
 {
-    const QByteArray fields = numberField(1, callId) + numberField(2, status) + more;
+    const QByteArray fields =
+        protobufVarintField(1, callId) + protobufVarintField(2, status) + more;
     return varint(quint64(fields.size())) + fields;
 }
 
@@ -32,15 +33,15 @@ private slots:
         // The kind of call, the whole call in one packet, call -3, and 16 bytes of client.
         QCOMPARE(greeting.mid(12, 6).toHex(), "080210001805");
         QCOMPARE(greeting.mid(18, 2).toHex(), "2210");
-        QVERIFY(
-            greeting.endsWith(bytesField(2, bytesField(1, "das")) + bytesField(3, "a.Protocol")));
+        QVERIFY(greeting.endsWith(protobufBytesField(2, protobufBytesField(1, "das")) +
+                                  protobufBytesField(3, "a.Protocol")));
     }
 
     void call_contains_method_and_protocol()
     {
         const QByteArray call = encodeHadoopCall(7, {"a.Protocol", "getX"}, "\x08\x03");
-        const QByteArray method =
-            bytesField(1, "getX") + bytesField(2, "a.Protocol") + numberField(3, 1);
+        const QByteArray method = protobufBytesField(1, "getX") +
+                                  protobufBytesField(2, "a.Protocol") + protobufVarintField(3, 1);
         QCOMPARE(qsizetype(call.at(3)), call.size() - 4);
         QVERIFY(call.contains("\x18\x0e")); // call 7, zigzag
         QVERIFY(call.endsWith(char(method.size()) + method + "\x02\x08\x03"));
@@ -73,12 +74,14 @@ private slots:
         QTest::newRow("success") << header(7, 0) + body << u"7 success 089601"_s;
         QTest::newRow("empty body") << header(7, 0) + QByteArray(1, '\0') << u"7 success "_s;
         QTest::newRow("unknown fields")
-            << header(7, 0, numberField(200, 5)) + body << u"7 success 089601"_s;
+            << header(7, 0, protobufVarintField(200, 5)) + body << u"7 success 089601"_s;
         QTest::newRow("failed") << header(7, 1,
-                                          bytesField(4, "a.StandbyException") + bytesField(5, "no"))
+                                          protobufBytesField(4, "a.StandbyException") +
+                                              protobufBytesField(5, "no"))
                                 << u"7 error a.StandbyException no"_s;
-        QTest::newRow("fatal") << header(0xffffffff, 2, bytesField(4, "a.B")) << u"-1 fatal a.B "_s;
-        QTest::newRow("no status") << varint(2) + numberField(1, 7) << u"refused"_s;
+        QTest::newRow("fatal") << header(0xffffffff, 2, protobufBytesField(4, "a.B"))
+                               << u"-1 fatal a.B "_s;
+        QTest::newRow("no status") << varint(2) + protobufVarintField(1, 7) << u"refused"_s;
         QTest::newRow("status unknown") << header(7, 3) << u"refused"_s;
         QTest::newRow("negative status") << header(7, quint64(-1)) << u"refused"_s;
         QTest::newRow("no body") << header(7, 0) << u"refused"_s;
@@ -92,7 +95,7 @@ private slots:
             << header(7, 1, QByteArray("\x2a\x7f", 2)) << u"refused"_s;
         QTest::newRow("empty") << QByteArray() << u"refused"_s;
         QTest::newRow("two megabytes")
-            << header(7, 1, bytesField(5, QByteArray(2'000'000, 'x'))) << u"refused"_s;
+            << header(7, 1, protobufBytesField(5, QByteArray(2'000'000, 'x'))) << u"refused"_s;
     }
     void replies_are_parsed()
     {

@@ -43,7 +43,7 @@ private slots:
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("host");
         QTest::addColumn<bool>("isText");
-        const QByteArray good = masterData("hbase-master", 16000);
+        const QByteArray good = masterZnodeData("hbase-master", 16000);
         QTest::newRow("protobuf") << good << u"hbase-master"_s << false;
         QTest::newRow("without the writer")
             << good.mid(good.indexOf("PBUF")) << u"hbase-master"_s << false;
@@ -52,8 +52,9 @@ private slots:
         QTest::newRow("empty") << QByteArray() << QString() << false;
         QTest::newRow("cut") << good.first(good.size() - 20) << QString() << false;
         QTest::newRow("mark alone") << "PBUF"_ba << QString() << false;
-        QTest::newRow("port too large") << masterData("hbase-master", 70000) << QString() << false;
-        QTest::newRow("host is no name") << masterData("a b", 16000) << QString() << false;
+        QTest::newRow("port too large")
+            << masterZnodeData("hbase-master", 70000) << QString() << false;
+        QTest::newRow("host is no name") << masterZnodeData("a b", 16000) << QString() << false;
         QTest::newRow("writer longer than all")
             << QByteArray("\xff\0\0\x7f\xff", 5) + good << QString() << false;
         QTest::newRow("writer of negative length")
@@ -63,7 +64,7 @@ private slots:
         QTest::newRow("varint without end")
             << "PBUF\x0a" + QByteArray(20, '\xff') << QString() << false;
         QTest::newRow("two megabytes")
-            << "PBUF" + bytesField(9, QByteArray(2'000'000, 'x')) << QString() << false;
+            << "PBUF" + protobufBytesField(9, QByteArray(2'000'000, 'x')) << QString() << false;
     }
     void master_znode_is_parsed()
     {
@@ -80,7 +81,7 @@ private slots:
 
     void truncated_master_znode_is_rejected_or_parsed_correctly()
     {
-        const QByteArray good = masterData("hbase-master", 16000);
+        const QByteArray good = masterZnodeData("hbase-master", 16000);
         for (qsizetype size = 0; size < good.size(); ++size) {
             const Result<HBaseServer> master = parseHBaseMaster(good.first(size));
             if (master)
@@ -92,8 +93,8 @@ private slots:
     {
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("version");
-        QTest::newRow("given") << regionServerData("1.1.2") << u"1.1.2"_s;
-        QTest::newRow("not given") << regionServerData({}) << QString();
+        QTest::newRow("given") << regionServerZnodeData("1.1.2") << u"1.1.2"_s;
+        QTest::newRow("not given") << regionServerZnodeData({}) << QString();
         QTest::newRow("empty") << QByteArray() << QString();
         QTest::newRow("other bytes") << "PBUF\xff\xff\xff"_ba << QString();
     }

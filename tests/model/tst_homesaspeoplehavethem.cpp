@@ -34,7 +34,7 @@ const QStringList kWithUrls{kMaster, kMetrics, kStores, u"registry.xml"_s};
 void everywhere(Homes &homes, const QString &conf, const QString &pattern, const QString &after)
 {
     for (const QString &file : kWithUrls)
-        homes.editAll(conf + file, pattern, after);
+        homes.replaceOnAllNodes(conf + file, pattern, after);
 }
 
 /// The datasource of that database, with another one made of it behind it.
@@ -59,8 +59,8 @@ void addOwnVault(Homes &homes, const QString &conf)
     if (!homes.opened.profile->traits.hasCipherTool)
         return;
     for (const QString &file : {kMaster, kStores})
-        homes.editAll(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,
-                      uR"(\1 svns:secretAlias="Own">password)"_s);
+        homes.replaceOnAllNodes(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,
+                                uR"(\1 svns:secretAlias="Own">password)"_s);
     for (const auto &home : homes.edited)
         home->files.insert(conf + u"security/cipher-text.properties"_s, "Own=Y2lwaGVy\n");
 }
@@ -73,33 +73,35 @@ const QList<Shape> &shapes()
          [](Homes &homes, const QString &conf) {
              addSource(homes, conf, u"configdb"_s, u"CONFIG_REG"_s);
              const QString registry = conf + u"registry.xml"_s;
-             homes.editAll(registry, u"(?s)(<dbConfig name=\"govregistry\">.*?</remoteInstance>)"_s,
-                           u"\\1<dbConfig name=\"configregistry\"><dataSource>jdbc/CONFIG_REG"
-                           "</dataSource></dbConfig><remoteInstance url=\"https://localhost\">"
-                           "<id>config</id><dbConfig>configregistry</dbConfig></remoteInstance>"_s);
-             homes.editAll(registry,
-                           u"(?s)(<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>)gov"_s,
-                           u"\\1config"_s);
+             homes.replaceOnAllNodes(
+                 registry, u"(?s)(<dbConfig name=\"govregistry\">.*?</remoteInstance>)"_s,
+                 u"\\1<dbConfig name=\"configregistry\"><dataSource>jdbc/CONFIG_REG"
+                 "</dataSource></dbConfig><remoteInstance url=\"https://localhost\">"
+                 "<id>config</id><dbConfig>configregistry</dbConfig></remoteInstance>"_s);
+             homes.replaceOnAllNodes(
+                 registry, u"(?s)(<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>)gov"_s,
+                 u"\\1config"_s);
          }},
         {"configuration registry on a path of its own",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"registry.xml"_s, u"<targetPath>/_system/\\w*config<"_s,
-                           u"<targetPath>/_system/config/das<"_s);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s,
+                                     u"<targetPath>/_system/\\w*config<"_s,
+                                     u"<targetPath>/_system/config/das<"_s);
          }},
         {"virtual mounts",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"registry.xml"_s, u"overwrite=\"true\""_s,
-                           u"overwrite=\"virtual\""_s);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"overwrite=\"true\""_s,
+                                     u"overwrite=\"virtual\""_s);
          }},
         {"accounts of their own",
          [](Homes &homes, const QString &conf) {
              for (const QString &database : {u"userdb"_s, u"regdb"_s})
-                 homes.editAll(conf + kMaster, database + u"(</url>\\s*<username>)root"_s,
-                               database + u"\\1"_s + database + u"admin"_s);
+                 homes.replaceOnAllNodes(conf + kMaster, database + u"(</url>\\s*<username>)root"_s,
+                                         database + u"\\1"_s + database + u"admin"_s);
          }},
         {"larger pools",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
+             homes.replaceOnAllNodes(conf + kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
          }},
         {"two database hosts",
          [](Homes &homes, const QString &conf) {
@@ -114,15 +116,15 @@ const QList<Shape> &shapes()
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                         u"jdbc:postgresql://pg.example:5432"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"org.postgresql.Driver"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"org.postgresql.Driver"_s);
          }},
         {"DB2",
          [](Homes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"com.ibm.db2.jcc.DB2Driver"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"com.ibm.db2.jcc.DB2Driver"_s);
          }},
         {"H2 in server mode",
          [](Homes &homes, const QString &conf) {
@@ -138,36 +140,37 @@ const QList<Shape> &shapes()
          [](Homes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
              for (const QString &file : {kMaster, kMetrics, kStores}) {
-                 homes.editAll(conf + file,
-                               u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
-                               url + u"\\2\\1"_s);
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"oracle.jdbc.OracleDriver"_s);
+                 homes.replaceOnAllNodes(conf + file,
+                                         u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
+                                         url + u"\\2\\1"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"oracle.jdbc.OracleDriver"_s);
              }
-             homes.editAll(conf + u"registry.xml"_s, u"root@jdbc:mysql://[^<]*/(\\w+)"_s,
-                           u"\\1@"_s + url);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"root@jdbc:mysql://[^<]*/(\\w+)"_s,
+                                     u"\\1@"_s + url);
          }},
         {"Oracle by a name of tnsnames.ora",
          [](Homes &homes, const QString &conf) {
              for (const QString &file : {kMaster, kMetrics, kStores}) {
-                 homes.editAll(conf + file,
-                               u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
-                               u"jdbc:oracle:thin:@DASPROD\\2\\1"_s);
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"oracle.jdbc.OracleDriver"_s);
+                 homes.replaceOnAllNodes(conf + file,
+                                         u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
+                                         u"jdbc:oracle:thin:@DASPROD\\2\\1"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"oracle.jdbc.OracleDriver"_s);
              }
-             homes.editAll(conf + u"registry.xml"_s, u"root@jdbc:mysql://[^<]*/(\\w+)"_s,
-                           u"\\1@jdbc:oracle:thin:@DASPROD"_s);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"root@jdbc:mysql://[^<]*/(\\w+)"_s,
+                                     u"\\1@jdbc:oracle:thin:@DASPROD"_s);
          }},
         {"an account for each node's own registry",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMaster, u"(<url>[^<]*/[a-z]+node\\d</url>\\s*<username>)root"_s,
-                           u"\\1carbon%n_rw"_s);
+             homes.replaceOnAllNodes(conf + kMaster,
+                                     u"(<url>[^<]*/[a-z]+node\\d</url>\\s*<username>)root"_s,
+                                     u"\\1carbon%n_rw"_s);
          }},
         {"own registry on each node's machine",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMaster, u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
-                           u"192.0.2.%n\\1"_s);
+             homes.replaceOnAllNodes(conf + kMaster, u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
+                                     u"192.0.2.%n\\1"_s);
          }},
         {"SQL Server as Azure writes it",
          [](Homes &homes, const QString &conf) {
@@ -175,32 +178,32 @@ const QList<Shape> &shapes()
                         u"jdbc:sqlserver://das.database.example.com:1433;database=\\1;"
                         "encrypt=true;trustStorePassword=changeit"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"PostgreSQL with the account in the URL",
          [](Homes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                         u"jdbc:postgresql://pg.example:5432/\\1?user=alice"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"org.postgresql.Driver"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"org.postgresql.Driver"_s);
          }},
         {"schemas of one database",
          [](Homes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                         u"jdbc:postgresql://pg.example:5432/one?currentSchema=\\1"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"org.postgresql.Driver"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"org.postgresql.Driver"_s);
          }},
         {"SQL Server with an instance",
          [](Homes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                         u"jdbc:sqlserver://sql.example\\DAS;databaseName=\\1"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
-                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                               u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
+                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                                         u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"hosts that the driver chooses among",
          [](Homes &homes, const QString &conf) {
@@ -211,105 +214,119 @@ const QList<Shape> &shapes()
          [](Homes &homes, const QString &conf) { everywhere(homes, conf, u"53:3306"_s, u"53"_s); }},
         {"options on one URL",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMetrics, u"/metrics</url>"_s,
-                           u"/metrics?useSSL=false&amp;autoReconnect=true</url>"_s);
+             homes.replaceOnAllNodes(conf + kMetrics, u"/metrics</url>"_s,
+                                     u"/metrics?useSSL=false&amp;autoReconnect=true</url>"_s);
          }},
         {"metrics on another server",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMetrics, u"192\\.0\\.2\\.53:3306"_s, u"metrics.example:3310"_s);
+             homes.replaceOnAllNodes(conf + kMetrics, u"192\\.0\\.2\\.53:3306"_s,
+                                     u"metrics.example:3310"_s);
          }},
         {"nodes named by DNS",
          [](Homes &homes, const QString &conf) {
              for (const QString &file : {u"axis2/axis2.xml"_s, u"event-processor.xml"_s})
-                 homes.editAll(conf + file, u"192\\.0\\.2\\.21([78])"_s, u"das-\\1.example.com"_s);
+                 homes.replaceOnAllNodes(conf + file, u"192\\.0\\.2\\.21([78])"_s,
+                                         u"das-\\1.example.com"_s);
          }},
         {"own registry and metrics in H2, as the guide leaves them",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
-                           u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
-             homes.editAll(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
-                           u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
+             homes.replaceOnAllNodes(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
+                                     u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
+             homes.replaceOnAllNodes(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
+                                     u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
          }},
         {"own registry under another name",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMaster, u"<name>WSO2_CARBON_DB<"_s, u"<name>REGISTRY_LOCAL1<"_s);
+             homes.replaceOnAllNodes(conf + kMaster, u"<name>WSO2_CARBON_DB<"_s,
+                                     u"<name>REGISTRY_LOCAL1<"_s);
          }},
         {"other names of data sources, instances and configurations",
          [](Homes &homes, const QString &conf) {
              const ProductTraits &traits = homes.opened.profile->traits;
              for (const QString &file : {kMaster, u"user-mgt.xml"_s})
-                 homes.editAll(conf + file, traits.userDataSource, u"SHARED_USERS"_s);
+                 homes.replaceOnAllNodes(conf + file, traits.userDataSource, u"SHARED_USERS"_s);
              for (const QString &file : {kMaster, u"registry.xml"_s})
-                 homes.editAll(conf + file, traits.registryDataSource, u"SHARED_REG"_s);
-             homes.editAll(conf + u"registry.xml"_s, u"govregistry"_s, u"sharedregistry"_s);
-             homes.editAll(conf + u"registry.xml"_s, u"(<id>|<instanceId>)gov<"_s, u"\\1shared<"_s);
+                 homes.replaceOnAllNodes(conf + file, traits.registryDataSource, u"SHARED_REG"_s);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"govregistry"_s,
+                                     u"sharedregistry"_s);
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"(<id>|<instanceId>)gov<"_s,
+                                     u"\\1shared<"_s);
          }},
         {"membership by a scheme of a cloud",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"(?s)\\s*<members>.*?</members>"_s, {});
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
+                                     u"(?s)\\s*<members>.*?</members>"_s, {});
          }},
         {"as the makers' own containers have it",
          [](Homes &homes, const QString &conf) {
              const QString options = u"?autoReconnect=true"_s;
              const QString ofAll = u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
-             homes.editAll(conf + kStores, u"(?<=3306)/\\w+<"_s, ofAll);
+             homes.replaceOnAllNodes(conf + kStores, u"(?<=3306)/\\w+<"_s, ofAll);
              if (homes.opened.profile->id.startsWith("wso2am-"_L1))
-                 homes.editAll(conf + u"datasources/stats-datasources.xml"_s, u"(?<=3306)/\\w+<"_s,
-                               ofAll);
-             homes.editAll(conf + kMaster, u"/(userdb|regdb)<"_s, u"/\\1"_s + options + u'<');
-             homes.editAll(conf + u"registry.xml"_s, u"/regdb<"_s, u"/regdb"_s + options + u'<');
-             homes.editAll(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
-                           u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
-             homes.editAll(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
-                           u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"(?s)\\s*<members>.*?</members>"_s, {});
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"192\\.0\\.2\\.21[78]"_s, u"127.0.0.1"_s);
+                 homes.replaceOnAllNodes(conf + u"datasources/stats-datasources.xml"_s,
+                                         u"(?<=3306)/\\w+<"_s, ofAll);
+             homes.replaceOnAllNodes(conf + kMaster, u"/(userdb|regdb)<"_s,
+                                     u"/\\1"_s + options + u'<');
+             homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"/regdb<"_s,
+                                     u"/regdb"_s + options + u'<');
+             homes.replaceOnAllNodes(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
+                                     u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
+             homes.replaceOnAllNodes(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
+                                     u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
+                                     u"(?s)\\s*<members>.*?</members>"_s, {});
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u"192\\.0\\.2\\.21[78]"_s,
+                                     u"127.0.0.1"_s);
              const QString modes = conf + u"event-processor.xml"_s;
-             homes.editAll(modes, u"192\\.0\\.2\\.21[78]"_s, u"wso2apim-analytics-%n"_s);
-             homes.editAll(modes, u">11002<"_s, u">11000<"_s);
-             homes.editAll(conf + u"analytics/spark/spark-defaults.conf"_s,
-                           u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
-                           u"carbon.spark.master   local"_s);
+             homes.replaceOnAllNodes(modes, u"192\\.0\\.2\\.21[78]"_s, u"wso2apim-analytics-%n"_s);
+             homes.replaceOnAllNodes(modes, u">11002<"_s, u">11000<"_s);
+             homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
+                                     u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
+                                     u"carbon.spark.master   local"_s);
          }},
         {"external Spark master",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"analytics/spark/spark-defaults.conf"_s,
-                           u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
-                           u"carbon.spark.master spark://spark.example:7077"_s);
+             homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
+                                     u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
+                                     u"carbon.spark.master spark://spark.example:7077"_s);
          }},
         {"Spark on YARN",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"analytics/spark/spark-defaults.conf"_s,
-                           u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
-                           u"carbon.spark.master yarn-client"_s);
+             homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
+                                     u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
+                                     u"carbon.spark.master yarn-client"_s);
          }},
         {"execution plans on Storm",
          [](Homes &homes, const QString &conf) {
              const QString modes = conf + u"event-processor.xml"_s;
-             homes.editAll(modes, u"(name=\"HA\" enable=\")true"_s, u"\\1false"_s);
-             homes.editAll(modes, u"(name=\"Distributed\" enable=\")false"_s, u"\\1true"_s);
+             homes.replaceOnAllNodes(modes, u"(name=\"HA\" enable=\")true"_s, u"\\1false"_s);
+             homes.replaceOnAllNodes(modes, u"(name=\"Distributed\" enable=\")false"_s,
+                                     u"\\1true"_s);
          }},
         {"a range of members",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>192\\.0\\.2\\.21[78]"_s,
-                           u"<hostName>192.0.2.200-220"_s);
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
+                                     u"<hostName>192\\.0\\.2\\.21[78]"_s,
+                                     u"<hostName>192.0.2.200-220"_s);
          }},
         {"members from the environment",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>192\\.0\\.2\\.21([78])"_s,
-                           u"<hostName>${MEMBER_\\1}"_s);
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
+                                     u"<hostName>192\\.0\\.2\\.21([78])"_s,
+                                     u"<hostName>${MEMBER_\\1}"_s);
          }},
         {"load balancer's name on both nodes",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"carbon.xml"_s, u"<HostName>[^<]*"_s,
-                           u"<HostName>das.example.com"_s);
+             homes.replaceOnAllNodes(conf + u"carbon.xml"_s, u"<HostName>[^<]*"_s,
+                                     u"<HostName>das.example.com"_s);
          }},
         {"multicast, and no list of members",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">multicast<"_s);
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"(?s)\\s*<members>.*?</members>"_s, {});
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">multicast<"_s);
+             homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
+                                     u"(?s)\\s*<members>.*?</members>"_s, {});
          },
          "import.clustering.scheme"_L1},
     };
@@ -347,7 +364,7 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const int, shape);
         const Shape &made = shapes()[shape];
-        ClusterPlan sample = test::guidePlan(Pattern::MinimumHa, product);
+        ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
         sample.connection().urlOptions.clear(); // the shapes bring their own
         Homes homes(sample);
         made.make(homes, homes.opened.profile->configuration + u'/');
@@ -365,9 +382,9 @@ private slots:
         QCOMPARE(*plan, imported->plan);
         QStringList changed;
         for (qsizetype node = 0; node < plan->nodes.size(); ++node) {
-            const Result<NodeChanges> changes =
-                computeChanges(*homes.opened.profile, *plan, plan->nodes[node], test::kHomeSecrets,
-                               *homes.opened.homes[std::size_t(node)].pack);
+            const Result<NodeChanges> changes = computeChanges(
+                *homes.opened.profile, *plan, plan->nodes[node], test::kInstalledPasswords,
+                *homes.opened.homes[std::size_t(node)].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 for (const Change &change : file.changes)
@@ -378,7 +395,7 @@ private slots:
 
     void new_node_on_db2_gets_a_db2_validation_query()
     {
-        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
         const Homes homes(plan, u"on DB2"_s);
         const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMaster);
@@ -387,7 +404,7 @@ private slots:
 
     void two_nodes_without_ha_mode_import_with_one_receiver()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const qsizetype node : {0, 1})
             homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -410,7 +427,7 @@ private slots:
         QFETCH(const int, pattern);
         QFETCH(const int, node);
         QFETCH(const bool, isCertain);
-        Homes homes(test::guidePlan(Pattern(pattern), u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern(pattern), u"wso2das-3.1.0"_s));
         homes.edit(node, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                    u"localMemberHost\">192.0.2.99"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -426,7 +443,7 @@ private slots:
     void loopback_or_copied_address_is_corrected_with_one_error()
     {
         for (const bool isCopied : {false, true}) {
-            Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+            Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
             const QString wrong = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
             homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                        u"localMemberHost\">"_s + wrong);
@@ -439,7 +456,7 @@ private slots:
 
     void node_on_another_database_server_gives_one_error_with_all_places()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMaster, kMetrics, kStores})
             homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -452,7 +469,7 @@ private slots:
 
     void value_missing_in_one_home_is_taken_from_the_other()
     {
-        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry = {u"/_system/nodes"_s, MountKind::Virtual, {}};
         Homes homes(plan, u"virtual"_s);
         homes.edit(
@@ -467,7 +484,7 @@ private slots:
 
     void storm_mode_mixed_with_ha_mode_is_an_error()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         const QString modes = u"repository/conf/event-processor.xml"_s;
         homes.edit(1, modes, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
         homes.edit(1, modes, u"\"Distributed\" enable=\"false"_s,
@@ -479,7 +496,7 @@ private slots:
 
     void different_shard_count_is_an_error()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
         QCOMPARE(textsOf(*importHomes(homes.opened), Severity::Error),
@@ -488,7 +505,7 @@ private slots:
 
     void port_offset_from_a_system_property_is_an_error_instead_of_0()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -502,7 +519,8 @@ private slots:
 
     void renamed_server_is_recognised()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
+        Homes homes(
+            test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
         homes.edited[0]->files.insert(u"bin/version.txt"_s,
                                       "WSO2 Identity Server Analytics v5.4.0-SNAPSHOT\n");
         homes.edit(0, u"repository/conf/carbon.xml"_s, u"<Name>[^<]*"_s, u"<Name>Ours"_s);
@@ -515,7 +533,7 @@ private slots:
     void low_port_offset_is_reported_only_for_integrator_packs()
     {
         for (const QString &product : {u"wso2ei-6.1.1"_s, u"wso2is-analytics-5.5.0"_s}) {
-            ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, product);
+            ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
             plan.nodes[0].portOffset = 0;
             QCOMPARE(std::ranges::count(validate(plan, profileById(product)),
                                         u"node.offset.below-stock"_s, &Issue::id),
@@ -525,7 +543,7 @@ private slots:
 
     void standalone_server_has_no_error()
     {
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
         // With HA mode it is a member whose clustering was forgotten.
@@ -542,7 +560,7 @@ private slots:
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
         const Result<NodeChanges> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
-                           test::kHomeSecrets, *homes.edited[0]);
+                           test::kInstalledPasswords, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));
@@ -550,7 +568,8 @@ private slots:
 
     void third_member_of_an_ha_pair_is_left_unchanged()
     {
-        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
+        ClusterPlan plan =
+            test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
         NodePlan third = plan.nodes.last();
         third.id = u"third"_s;
         third.ip = u"192.0.2.23"_s;
@@ -572,7 +591,7 @@ private slots:
         QCOMPARE(imported->plan.nodes.size(), 2);
         const Result<NodeChanges> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
-                           test::kHomeSecrets, *homes.edited[0]);
+                           test::kInstalledPasswords, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));

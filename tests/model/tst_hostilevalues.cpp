@@ -26,21 +26,21 @@ namespace das {
 
 using test::HostileField;
 using test::HostileValue;
-using test::kHarmless;
+using test::kHarmlessValue;
 
 namespace {
 
 Result<> write(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
-    return writeFile(path, bytes, kPublicFile);
+    return writeFile(path, bytes, kPublicFileMode);
 }
 
 /// Writes all that is made from a plan: the bundle and the variables of nodes that differ, and
 /// what is there once for the cluster.
 Result<> writeAll(const ClusterPlan &plan, const Secrets &secrets, const QString &folder)
 {
-    const ProductProfile &profile = *profileById(kSamplePackProduct);
+    const ProductProfile &profile = *profileById(kSamplePackProductId);
     QList<NodeChanges> changes;
     for (const Role role : {Role::Receiver, Role::Analyzer}) {
         const NodePlan node = plan.nodesWith(role).first();
@@ -73,7 +73,7 @@ Result<> writeAll(const ClusterPlan &plan, const Secrets &secrets, const QString
 /// Whether a rule finds an error at the field itself.
 bool isRefused(const ClusterPlan &plan, const QString &where)
 {
-    const QList<Issue> issues = validate(plan, profileById(kSamplePackProduct));
+    const QList<Issue> issues = validate(plan, profileById(kSamplePackProductId));
     return std::ranges::any_of(issues, [&](const Issue &issue) {
         return issue.severity == Severity::Error && issue.where.startsWith(where) &&
                !issue.message.isEmpty() && !issue.fix.label.isEmpty();
@@ -87,7 +87,7 @@ QStringList readBack(const QString &reference, const QList<std::pair<QString, QS
     for (const auto &[value, folder] : cases)
         rows.append(QJsonObject{{u"value"_s, value}, {u"folder"_s, folder}});
     const QJsonObject manifest{
-        {u"harmless"_s, kHarmless}, {u"reference"_s, reference}, {u"cases"_s, rows}};
+        {u"harmless"_s, kHarmlessValue}, {u"reference"_s, reference}, {u"cases"_s, rows}};
     QProcess python;
     const QTemporaryDir place; // what a value executes would leave its file here
     python.setWorkingDirectory(place.path());
@@ -131,7 +131,7 @@ private slots:
             return test::hostilePlan(hostile, value, folder.path());
         };
         const QString reference = folder.filePath(u"reference"_s);
-        QVERIFY_OK(writeAll(planWith(kHarmless), secrets, reference));
+        QVERIFY_OK(writeAll(planWith(kHarmlessValue), secrets, reference));
         QList<std::pair<QString, QString>> cases;
         int refused = 0;
         for (const HostileValue &value : test::hostileValues()) {
@@ -184,13 +184,13 @@ private slots:
                 source = edits ? source->withEdits(*edits) : tl::unexpected(edits.error());
             }
             if (!source) {
-                QVERIFY2(std::ranges::any_of(value.value, changesDisplay) ||
+                QVERIFY2(std::ranges::any_of(value.value, isControlOrBidiCharacter) ||
                              !value.value.isValidUtf16(),
                          qPrintable(source.error().text()));
                 continue;
             }
             const QString file = folder.filePath(u"x.sh"_s);
-            QVERIFY_OK(writeFile(file, source->bytes(), kPublicFile));
+            QVERIFY_OK(writeFile(file, source->bytes(), kPublicFileMode));
             const QTemporaryDir place;
             QProcess shell;
             shell.setWorkingDirectory(place.path());
@@ -213,7 +213,8 @@ private slots:
             test::hostilePlan(test::hostileFields().first(), u"10.0.0.1"_s, folder.path());
         const QString reference = folder.filePath(u"reference"_s);
         QVERIFY_OK(writeAll(
-            plan, {{kDatabasePasswordName, kHarmless}, {kSvnPasswordName, kHarmless}}, reference));
+            plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},
+            reference));
         QList<std::pair<QString, QString>> cases;
         QStringList refused;
         for (const HostileValue &value : test::hostileValues()) {

@@ -76,7 +76,7 @@ private slots:
                            "2001:db8::5 six.test\n"
                            "2001:db8::6 both.test\n"
                            "192.0.2.6 both.test\n");
-        m_network.setResolver("nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
+        m_network.writeResolvConf("nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
     }
 
     void host_name_status_depends_on_how_it_resolves_data()
@@ -164,7 +164,7 @@ private slots:
     {
         QUdpSocket silent;
         QVERIFY(silent.bind(QHostAddress::LocalHost, 53));
-        m_network.setResolver("nameserver 127.0.0.1\noptions timeout:30 attempts:1\n");
+        m_network.writeResolvConf("nameserver 127.0.0.1\noptions timeout:30 attempts:1\n");
         ClusterPlan plan;
         for (int i = 0; i < 1000; ++i) {
             plan.nodes.append(nodeAt(u"192.0.2.1"_s, u"node%1.test"_s.arg(i)));
@@ -280,7 +280,7 @@ private slots:
     }
 
 private:
-    test::OwnNetwork m_network;
+    test::NetworkSandbox m_network;
 };
 
 } // namespace das

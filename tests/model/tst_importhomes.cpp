@@ -30,7 +30,8 @@ constexpr qsizetype kAnalyzer2 = 3;
 /// The seven nodes of the guide, as /home/receiver1/wso2das-3.0.0 and so on.
 ClusterPlan sevenNodes()
 {
-    ClusterPlan plan = test::guidePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    ClusterPlan plan =
+        test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().urlOptions.clear();
     return plan;
 }
@@ -113,7 +114,7 @@ private slots:
     void non_default_values_are_imported()
     {
         QFETCH(QString, product);
-        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, product);
+        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
         plan.connection().host = u"db.example.org"_s;
         plan.connection().port = 3307;
         plan.connection().user = u"das & co"_s;
@@ -320,9 +321,9 @@ private slots:
     void password_is_removed_from_an_imported_url()
     {
         Homes homes(sevenNodes());
-        homes.editAll(u"repository/conf/datasources/metrics-datasources.xml"_s,
-                      u"jdbc:mysql://[^<]*"_s,
-                      u"jdbc:sqlserver://;serverName=h;password=hunter2;databaseName=m"_s);
+        homes.replaceOnAllNodes(
+            u"repository/conf/datasources/metrics-datasources.xml"_s, u"jdbc:mysql://[^<]*"_s,
+            u"jdbc:sqlserver://;serverName=h;password=hunter2;databaseName=m"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(jdbcUrl(imported->plan, imported->plan.databases.metrics),
@@ -339,7 +340,7 @@ private slots:
             homes.edit(node, kCarbon, u"</Server>"_s,
                        u"<Security><KeyStore><Location>orders.jks</Location></KeyStore></Security>"
                        "</Server>"_s);
-        homes.editAll(kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
+        homes.replaceOnAllNodes(kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QStringList left;
@@ -384,8 +385,8 @@ private slots:
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
         // An own registry that is a file has no password that a plan knows.
-        homes.editAll(kMaster, u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s,
-                      QString());
+        homes.replaceOnAllNodes(
+            kMaster, u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s, QString());
         const auto withFile = importHomes(homes.opened);
         QVERIFY_OK(withFile);
         QVERIFY(withFile->plan.cluster.secureVault);
@@ -551,7 +552,7 @@ private slots:
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString conf = u"wso2/analytics/conf/"_s;
-        Homes homes(test::guidePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
+        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edit(node, conf + u"event-processor.xml"_s, u"name=\"Single\" enable=\"false\""_s,
                        u"name=\"Single\" enable=\"true\""_s);
@@ -606,7 +607,7 @@ private slots:
 
     void missing_spark_link_is_only_a_warning()
     {
-        ClusterPlan plan = test::guidePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
+        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
         const auto imported = importHomes(Homes(plan, u"copies"_s).opened);
         QVERIFY_OK(imported);
@@ -619,7 +620,7 @@ private slots:
 
     void undetectable_roles_are_reported()
     {
-        const Homes homes(test::guidePlan(Pattern::Custom, u"wso2das-3.1.0"_s));
+        const Homes homes(test::samplePlanWithGuidePaths(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const auto unknown = std::ranges::count_if(imported->issues, [](const auto &each) {

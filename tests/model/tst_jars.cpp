@@ -67,19 +67,19 @@ private slots:
     {
         QFETCH(const QString, name);
         QFETCH(const QByteArray, manifest);
-        const JarSurvey jar = surveyJar(write(name, manifest));
-        QVERIFY(jar.wasRead);
+        const JarInfo jar = identifyJar(write(name, manifest));
+        QVERIFY(jar.wasManifestRead);
         QTEST(jar.kind, "kind");
         QTEST(jar.version.toString(), "version");
-        QTEST(jar.isBundle, "isBundle");
+        QTEST(jar.isOsgiBundle, "isBundle");
     }
 
     void missing_jar_is_identified_by_its_file_name()
     {
-        const JarSurvey jar = surveyJar(u"/nowhere/mysql-connector-j-8.0.33.jar"_s);
-        QVERIFY(!jar.wasRead);
+        const JarInfo jar = identifyJar(u"/nowhere/mysql-connector-j-8.0.33.jar"_s);
+        QVERIFY(!jar.wasManifestRead);
         QVERIFY(jar.isNewConnectorJ());
-        QCOMPARE(surveyJar({}), JarSurvey());
+        QCOMPARE(identifyJar({}), JarInfo());
     }
 
     void jars_are_found_in_the_usual_folders()
@@ -97,11 +97,11 @@ private slots:
         const QString trilead =
             write(u"home/repository/components/lib/trilead-ssh2-1.0.0-build215.jar"_s, kNoBundle);
         write(u"Downloads/mysql-connector-java-5.1.50.jar"_s, {}); // a download that broke off
-        const JarSurveys jars = surveyJars({{},
-                                            m_folder->filePath(u"packs/wso2das-3.0.0.zip"_s),
-                                            {m_folder->filePath(u"home"_s)}});
+        const JarInventory jars = scanForJars({{},
+                                               m_folder->filePath(u"packs/wso2das-3.0.0.zip"_s),
+                                               {m_folder->filePath(u"home"_s)}});
         QStringList ours;
-        for (const JarSurvey &jar : jars.discovered) {
+        for (const JarInfo &jar : jars.discoveredJars) {
             if (jar.path.startsWith(m_folder->path()))
                 ours.append(jar.path);
         }
@@ -134,9 +134,9 @@ private slots:
     void public_svnkit_needs_all_its_dependencies()
     {
         QStringList jars{u"/srv/svnkit-1.8.7.jar"_s, u"sqljet-1.1.10.jar"_s, kTrilead.name};
-        QCOMPARE(namesOf(missingSvnJars(jars)).join(u' '),
+        QCOMPARE(jarFileNames(missingSvnJars(jars)).join(u' '),
                  u"svnkit-javahl16-1.8.9.jar sequence-library-1.0.3.jar antlr-runtime-3.4.jar"_s);
-        QVERIFY(missingSvnJars(jars + namesOf(missingSvnJars(jars))).isEmpty());
+        QVERIFY(missingSvnJars(jars + jarFileNames(missingSvnJars(jars))).isEmpty());
         QVERIFY(missingSvnJars({kSvnKit.name, kTrilead.name}).isEmpty());
         QCOMPARE(missingSvnJars({u"svnkit-cli-1.8.9.jar"_s, kTrilead.name}).size(), 5);
     }
@@ -152,7 +152,7 @@ private slots:
              plan.deploymentSync.clientJars + QStringList(plan.connection().driverJar))
             places.inPlan.insert(jar, jar);
         QStringList errors;
-        for (const Issue &issue : issuesOf(plan, surveyJars(places))) {
+        for (const Issue &issue : issuesOf(plan, scanForJars(places))) {
             if (issue.severity == Severity::Error)
                 errors.append(issue.id);
         }
@@ -166,7 +166,7 @@ private slots:
         qputenv("PATH", m_folder->path().toLocal8Bit());
         const auto mavenDoes = [this](const QByteArray &line) {
             return writeFile(m_folder->filePath(u"mvn"_s), "#!/bin/sh\n" + line,
-                             kPublicFile | QFile::ExeOwner);
+                             kPublicFileMode | QFile::ExeOwner);
         };
         const JarSource jar{"a-1.jar"_L1,
                             "g:a:1"_L1,
@@ -181,11 +181,11 @@ private slots:
         QCOMPARE(said(), u"The download has a wrong checksum"_s);
         QVERIFY_OK(mavenDoes("read -r never"));
         QVERIFY(said(true).startsWith("Maven failed"_L1));
-        QVERIFY(!QFile::exists(jarFolder()));
+        QVERIFY(!QFile::exists(jarDownloadFolder()));
         QVERIFY_OK(mavenDoes("printf abc >a-1.jar"));
         QCOMPARE(readFile(said()).value_or(""), "abc");
         QVERIFY_OK(mavenDoes("exit 1")); // it is not asked again
-        QCOMPARE(said(), jarFolder() + u"/a-1.jar"_s);
+        QCOMPARE(said(), jarDownloadFolder() + u"/a-1.jar"_s);
     }
 
     void downloaded_jars_complete_the_plan()
@@ -194,7 +194,7 @@ private slots:
             ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
             changeType(plan.connection(), type);
             for (const JarSource &jar : missingJars(plan, {}))
-                useJar(plan, u"/jars/"_s + jar.name);
+                addJarToPlan(plan, u"/jars/"_s + jar.name);
             QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.download.name);
             QCOMPARE(plan.deploymentSync.clientJars.size(), 6);
             QVERIFY(missingJars(plan, {}).isEmpty());
@@ -207,14 +207,14 @@ private slots:
         plan.connection().driverJar = u"/tmp/no-such-driver.jar"_s;
         JarSearchPaths places;
         places.inPlan.insert(plan.connection().driverJar, plan.connection().driverJar);
-        const QList<Issue> issues = issuesOf(plan, surveyJars(places));
+        const QList<Issue> issues = issuesOf(plan, scanForJars(places));
         const auto told = std::ranges::find(issues, u"jar.unreadable"_s, &Issue::id);
         QVERIFY(told != issues.end());
         QCOMPARE(told->where, u"connections/main/driverJar"_s);
     }
 
 private:
-    static QList<Issue> issuesOf(const ClusterPlan &plan, const JarSurveys &jars)
+    static QList<Issue> issuesOf(const ClusterPlan &plan, const JarInventory &jars)
     {
         return validate(plan, profileById(plan.product), {.source = {}, .homes = {}, .jars = jars});
     }
@@ -229,7 +229,7 @@ private:
             bytes = zipOf({{u"META-INF/MANIFEST.MF"_s, manifest}, {u"com/x/Y.class"_s, "x"}})
                         .value_or(Zip())
                         .bytes;
-        if (!writeFile(path, bytes, kPublicFile))
+        if (!writeFile(path, bytes, kPublicFileMode))
             qFatal("cannot write a jar");
         return path;
     }

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptHome;
+using test::BundleScriptFixture;
 
 /// Root works in a home in which its owner put a link to a folder or a file of root: nothing
 /// changes there. `home/PATH` is the link; what lies in its place before goes into the folder.
@@ -33,11 +33,12 @@ private slots:
 
     void init()
     {
-        m = std::make_unique<ScriptHome>();
+        m = std::make_unique<BundleScriptFixture>();
         QFETCH_GLOBAL(QString, link);
         QFETCH_GLOBAL(QString, target);
         const QString roots = m->folder.filePath(u"outside/folder"_s);
-        ScriptHome::put(roots + u"/file"_s, "WSO2 Data Analytics Server v3.0.0\n", 0600);
+        BundleScriptFixture::createFile(roots + u"/file"_s, "WSO2 Data Analytics Server v3.0.0\n",
+                                        0600);
         const QString place = m->home + u'/' + link;
         QVERIFY(QDir().mkpath(QFileInfo(place).path()));
         if (QFileInfo(place).isDir()) {
@@ -47,7 +48,7 @@ private slots:
         }
         QFile::remove(place);
         QVERIFY(QFile::link(m->folder.filePath(target), place));
-        m->setOwner(ScriptHome::kOwner);
+        m->setOwner(BundleScriptFixture::kOwnerUid);
         QCOMPARE(::chmod(qPrintable(roots), 0700), 0);
         m_before = outside();
     }
@@ -92,7 +93,7 @@ private:
     test::Tree outside() const { return test::snapshotTree(m->folder.filePath(u"outside"_s)); }
     bool isUntouched() const { return test::firstDifference(outside(), m_before).isEmpty(); }
 
-    std::unique_ptr<ScriptHome> m;
+    std::unique_ptr<BundleScriptFixture> m;
     test::Tree m_before;
 };
 

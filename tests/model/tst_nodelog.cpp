@@ -368,7 +368,7 @@ private:
 
     void write(const QString &name, const QByteArray &bytes) const
     {
-        QVERIFY_OK(writeFile(file(name), bytes, kPublicFile));
+        QVERIFY_OK(writeFile(file(name), bytes, kPublicFileMode));
     }
 
     /// In KiB.

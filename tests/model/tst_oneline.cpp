@@ -16,7 +16,7 @@ const QString kTricks =
 bool isPlain(const QString &text)
 {
     return std::ranges::none_of(
-        text, [](QChar c) { return changesDisplay(c) && c != u'\n' && c != u'\t'; });
+        text, [](QChar c) { return isControlOrBidiCharacter(c) && c != u'\n' && c != u'\t'; });
 }
 
 } // namespace
@@ -38,20 +38,20 @@ private slots:
     {
         const QString text = u"e\u0301 \u05d0\u05d1 \U0001F600 \u200d \u00a0 <b>&\\"_s;
         QCOMPARE(oneLine(text), text);
-        QCOMPARE(sanitizedLines(text), text);
-        QCOMPARE(sanitizedJson(text.toUtf8()), text.toUtf8());
+        QCOMPARE(terminalSafeText(text), text);
+        QCOMPARE(terminalSafeJson(text.toUtf8()), text.toUtf8());
     }
 
     void multiline_text_keeps_line_breaks_and_tabs()
     {
-        QCOMPARE(sanitizedLines(u"a\tb\r\nc\rd\n"_s), u"a\tb\r\nc\ufffdd\n"_s);
-        QVERIFY(isPlain(sanitizedLines(kTricks)));
+        QCOMPARE(terminalSafeText(u"a\tb\r\nc\rd\n"_s), u"a\tb\r\nc\ufffdd\n"_s);
+        QVERIFY(isPlain(terminalSafeText(kTricks)));
     }
 
     void json_is_escaped_without_changing_its_values()
     {
         const QJsonObject object{{u"key\u202e"_s, kTricks}, {u"list"_s, QJsonArray{kTricks, 1.5}}};
-        const QByteArray plain = sanitizedJson(QJsonDocument(object).toJson());
+        const QByteArray plain = terminalSafeJson(QJsonDocument(object).toJson());
         QVERIFY(isPlain(QString::fromUtf8(plain)));
         QCOMPARE(QJsonDocument::fromJson(plain).object(), object);
     }

@@ -52,7 +52,7 @@ private slots:
             const auto pack = recognisePack(FakePack(bytes, {}));
             QVERIFY_OK(pack);
             QVERIFY(pack->profile == nullptr);
-            QCOMPARE_LT(pack->cause.size(), 400);
+            QCOMPARE_LT(pack->unsupportedReason.size(), 400);
         }
     }
 
@@ -63,10 +63,10 @@ private slots:
                 const auto pack = recognisePack(
                     FakePack(profile.versionLine.toUtf8() + end, profile.configuration));
                 QVERIFY_OK(pack);
-                QVERIFY2(pack->profile != nullptr, qPrintable(pack->reason));
+                QVERIFY2(pack->profile != nullptr, qPrintable(pack->errorMessage));
                 QCOMPARE(pack->profile->id, profile.id);
                 QCOMPARE(pack->versionLine, profile.versionLine);
-                QCOMPARE(pack->reason, QString());
+                QCOMPARE(pack->errorMessage, QString());
             }
         }
     }
@@ -110,8 +110,9 @@ private slots:
         const auto pack = recognisePack(FakePack(version, configuration));
         QVERIFY_OK(pack);
         QVERIFY(pack->profile == nullptr);
-        QVERIFY2(pack->reason.contains(part), qPrintable(pack->reason));
-        QVERIFY2(pack->reason.contains(builtInProfiles().first().title), qPrintable(pack->reason));
+        QVERIFY2(pack->errorMessage.contains(part), qPrintable(pack->errorMessage));
+        QVERIFY2(pack->errorMessage.contains(builtInProfiles().first().title),
+                 qPrintable(pack->errorMessage));
     }
 
     /// Packs were released whose version line still holds what the build was to fill in.
@@ -164,15 +165,15 @@ private slots:
              files + QStringList{u"bin/version.txt=${product.name} v${x}"_s}) {
             const QString path = home + u'/' + file.section(u'=', 0, 0);
             QVERIFY(QDir().mkpath(QFileInfo(path).path()));
-            QVERIFY_OK(writeFile(path, file.section(u'=', 1).toUtf8(), kPublicFile));
+            QVERIFY_OK(writeFile(path, file.section(u'=', 1).toUtf8(), kPublicFileMode));
         }
         const auto pack = openPack(home);
         QVERIFY_OK(pack);
         const auto recognised = recognisePack(**pack, told);
         QVERIFY_OK(recognised);
-        const QString candidates = recognised->candidates.join(u' ');
+        const QString candidates = recognised->candidateProductIds.join(u' ');
         QCOMPARE(recognised->profile != nullptr ? recognised->profile->id : candidates, found);
-        QCOMPARE(recognised->reason.isEmpty(), recognised->profile != nullptr);
+        QCOMPARE(recognised->errorMessage.isEmpty(), recognised->profile != nullptr);
     }
 
     void analytics_subfolder_is_refused_with_a_hint_to_the_top_folder()
@@ -185,9 +186,9 @@ private slots:
         const auto recognised = recognisePack(**analytics);
         QVERIFY_OK(recognised);
         QVERIFY(recognised->profile == nullptr);
-        QVERIFY2(recognised->reason.contains(
+        QVERIFY2(recognised->errorMessage.contains(
                      u"choose the top folder of the pack: this is only wso2/analytics"_s),
-                 qPrintable(recognised->reason));
+                 qPrintable(recognised->errorMessage));
         const auto whole = openPack(folder.path());
         QVERIFY_OK(whole);
         QCOMPARE(recognisePack(**whole)->profile->id, u"wso2ei-6.3.0"_s);
@@ -202,17 +203,17 @@ private slots:
     {
         const auto sample = recognisePack(*samplePack());
         QVERIFY_OK(sample);
-        QVERIFY2(sample->profile != nullptr, qPrintable(sample->reason));
+        QVERIFY2(sample->profile != nullptr, qPrintable(sample->errorMessage));
         QCOMPARE(sample->profile->id, u"wso2das-3.0.0"_s);
         DAS_NEEDS_STOCK();
-        for (const QString &tree : test::stockTrees()) {
+        for (const QString &tree : test::unpackedPackNames()) {
             if (profileById(tree) == nullptr)
                 continue;
-            const auto pack = openPack(test::stockFolder() + u'/' + tree);
+            const auto pack = openPack(test::unpackedPacksFolder() + u'/' + tree);
             QVERIFY_OK(pack);
             const auto recognised = recognisePack(**pack);
             QVERIFY_OK(recognised);
-            QVERIFY2(recognised->profile != nullptr, qPrintable(recognised->reason));
+            QVERIFY2(recognised->profile != nullptr, qPrintable(recognised->errorMessage));
             QCOMPARE(recognised->profile->id, tree);
         }
     }

@@ -52,8 +52,8 @@ PackSurvey goodSurvey()
 {
     PackSurvey survey;
     survey.productId = kNewest;
-    survey.drivers = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
-    survey.libraries = QStringList{kSvnKit.name, kTrilead.name};
+    survey.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
+    survey.installedJarNames = QStringList{kSvnKit.name, kTrilead.name};
     return survey;
 }
 
@@ -107,7 +107,7 @@ void TestPackRules::original_pack_has_a_clean_survey_data()
 {
     QTest::addColumn<QString>("tree"); // empty: the sample pack
     QTest::newRow("sample pack") << QString();
-    for (const QString &tree : test::stockTrees())
+    for (const QString &tree : test::unpackedPackNames())
         if (profileById(tree) != nullptr)
             QTest::newRow(qPrintable(tree)) << tree;
 }
@@ -117,16 +117,16 @@ void TestPackRules::original_pack_has_a_clean_survey()
     QFETCH(QString, tree);
     PackSurvey survey;
     if (tree.isEmpty())
-        survey = surveyPack(*samplePack(), *profileById(kSamplePackProduct));
+        survey = surveyPack(*samplePack(), *profileById(kSamplePackProductId));
     else
-        survey = surveyPackAt(test::stockFolder() + u'/' + tree, {}).value_or(survey);
+        survey = surveyPackAt(test::unpackedPacksFolder() + u'/' + tree, {}).value_or(survey);
     PackSurvey clean;
     clean.path = survey.path;
-    clean.productId = tree.isEmpty() ? kSamplePackProduct : tree;
-    clean.hasStockAdminPassword = true; // rules ask homes for it
-    clean.hasStockKeyPassword = !tree.isEmpty();
-    QCOMPARE(survey.missing, QStringList());
-    QCOMPARE(survey.edited, QStringList());
+    clean.productId = tree.isEmpty() ? kSamplePackProductId : tree;
+    clean.hasDefaultAdminPassword = true; // rules ask homes for it
+    clean.hasDefaultKeystorePassword = !tree.isEmpty();
+    QCOMPARE(survey.missingFiles, QStringList());
+    QCOMPARE(survey.editedFiles, QStringList());
     QVERIFY(survey == clean);
 }
 
@@ -173,7 +173,7 @@ void TestPackRules::configured_files_are_detected_data()
 {
     QTest::addColumn<QString>("tree");
     QTest::newRow("sample pack") << QString();
-    for (const QString &tree : test::stockTrees())
+    for (const QString &tree : test::unpackedPackNames())
         if (profileById(tree) != nullptr)
             QTest::newRow(qPrintable(tree)) << tree;
 }
@@ -182,10 +182,10 @@ void TestPackRules::configured_files_are_detected_data()
 void TestPackRules::configured_files_are_detected()
 {
     QFETCH(QString, tree);
-    const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProduct : tree);
+    const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProductId : tree);
     Result<std::unique_ptr<PackSource>> opened =
         tree.isEmpty() ? Result<std::unique_ptr<PackSource>>(samplePack())
-                       : openPack(test::stockFolder() + u'/' + tree);
+                       : openPack(test::unpackedPacksFolder() + u'/' + tree);
     QVERIFY_OK(opened);
     ClusterPlan configured = samplePlan(Pattern::MinimumHa, profile.id);
     configured.nodes[0].portOffset = profile.traits.portOffset + 3;
@@ -197,7 +197,8 @@ void TestPackRules::configured_files_are_detected()
     for (const FileChange &file : changes->files) {
         NodeChanges one;
         one.files = {file};
-        const QStringList edited = surveyPack(test::OverlayPack(**opened, one), profile).edited;
+        const QStringList edited =
+            surveyPack(test::OverlayPack(**opened, one), profile).editedFiles;
         QVERIFY2(edited.isEmpty() || edited == QStringList{file.path}, qPrintable(file.path));
         if (!edited.isEmpty())
             noticed.insert(file.path.mid(profile.configuration.size() + 1));
@@ -268,7 +269,7 @@ void TestPackRules::pid_file_is_matched_to_a_running_server()
     // Its number belongs to another process by now, or to none.
     const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
     for (const QByteArray &pid : {own + '\n', QByteArray("99999999\n"), QByteArray("abc")}) {
-        QVERIFY_OK(writeFile(file, pid, kPublicFile));
+        QVERIFY_OK(writeFile(file, pid, kPublicFileMode));
         QCOMPARE(readServerPid(file), 0);
     }
 }
@@ -283,15 +284,17 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
                                            {profile.bundleFolder + svnKit, "j"},
                                            {profile.driverFolder + trilead, "j"}})
                                      .survey(profile.id);
-        QCOMPARE(u'/' + right.drivers.value(u"mysql"_s), driver);
-        QVERIFY(missingSvnJars(right.libraries).isEmpty());
+        QCOMPARE(u'/' + right.driverJarByDatabaseType.value(u"mysql"_s), driver);
+        QVERIFY(missingSvnJars(right.installedJarNames).isEmpty());
         const PackSurvey wrong =
             FakePack({{profile.bundleFolder + driver, "j"},
                       {profile.bundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.bundleFolder + trilead, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .survey(profile.id);
-        QCOMPARE(wrong.drivers.value(u"mysql"_s) + wrong.libraries.join(u' '), QString());
+        QCOMPARE(wrong.driverJarByDatabaseType.value(u"mysql"_s) +
+                     wrong.installedJarNames.join(u' '),
+                 QString());
     }
 }
 
@@ -304,12 +307,12 @@ void TestPackRules::unusable_pack_reports_the_reason()
     QVERIFY(empty && !empty->isUsable());
     QVERIFY(QDir(folder.path()).mkpath(u"bin"_s));
     QVERIFY_OK(writeFile(folder.filePath(u"bin/version.txt"_s), "WSO2 Stream Processor v4.0.0",
-                         kPublicFile));
+                         kPublicFileMode));
     const std::optional<PackSurvey> other = surveyPackAt(folder.path(), {});
     QVERIFY(other && other->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
     // A home on another machine is no issue.
-    QVERIFY(surveyHomes({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
-    QCOMPARE(surveyHomes({folder.path(), folder.path()}, {}).size(), 1);
+    QVERIFY(surveyInstallationFolders({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
+    QCOMPARE(surveyInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
 }
 
 void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
@@ -336,7 +339,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         [](ClusterPlan &, PackSurveys &packs) { packs.source->productId = u"wso2das-3.0.1"_s; });
     row("file missing", {u"error pack.incomplete source"_s}, u"repository/conf/a.xml is missing"_s,
         [](ClusterPlan &, PackSurveys &packs) {
-            packs.source->missing = {kConfiguration + u"a.xml"_s};
+            packs.source->missingFiles = {kConfiguration + u"a.xml"_s};
         });
     row("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
         [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 1).problem = u"empty"_s; });
@@ -345,7 +348,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             home(p, packs, 1).productId = u"wso2das-3.0.1"_s;
         });
     row("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 1).missing = {u"a"_s}; });
+        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 1).missingFiles = {u"a"_s}; });
     row("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
         [](ClusterPlan &, PackSurveys &packs) {
             packs.source->nodeId = {u"my-node-id.dat"_s, "1"};
@@ -369,16 +372,16 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         });
     row("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
         u"intake1 and intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).mail = u"das@a.example, smtp.a.example"_s;
+            home(p, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
             home(p, packs, 1);
             home(p, packs, 2); // no receiver
         });
     row("administrator as it came", {u"hint pack.administrator nodes/0/home"_s},
         u"admin: intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).hasStockAdminPassword = true;
+            home(p, packs, 0).hasDefaultAdminPassword = true;
             home(p, packs, 1);
-            home(p, packs, 2).hasStockAdminPassword = true;
-            packs.source->hasStockAdminPassword = true; // as every pack
+            home(p, packs, 2).hasDefaultAdminPassword = true;
+            packs.source->hasDefaultAdminPassword = true; // as every pack
         });
     row("key store as it came",
         {u"hint pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s}, u"intake2"_s,
@@ -387,8 +390,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             home(p, packs, 0).certificate = {later, false};
             PackSurvey &stock = home(p, packs, 1);
             stock.certificate = {later, true};
-            stock.hasStockKeyPassword = true; // goes with the key
-            home(p, packs, 2).hasStockKeyPassword = true;
+            stock.hasDefaultKeystorePassword = true; // goes with the key
+            home(p, packs, 2).hasDefaultKeystorePassword = true;
         });
     row("certificates that end",
         {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
@@ -413,7 +416,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
     row("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
             p = samplePlan(Pattern::MinimumHa, p.product);
-            home(p, packs, 0).hasQuorum = true;
+            home(p, packs, 0).isQuorumEnabled = true;
         });
     row("a config registry for nodes that have run",
         {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
@@ -441,15 +444,15 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         });
     row("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->edited = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
-            home(p, packs, 0).edited = {u"a"_s}; // is what a home is for
+            packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
+            home(p, packs, 0).editedFiles = {u"a"_s}; // is what a home is for
         });
     row("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
         [](ClusterPlan &, PackSurveys &packs) { packs.source->containsNodeBundle = true; });
     row("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->drivers.clear(); });
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->driverJarByDatabaseType.clear(); });
     row("driver in the plan", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {
-        packs.source->drivers.clear();
+        packs.source->driverJarByDatabaseType.clear();
         p.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
     row("the driver of another server", {u"warning pack.driver connections/second/driverJar"_s},
@@ -459,33 +462,35 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             changeType(p.connections.last(), *databaseTypeOf(u"jdbc:postgresql:"_s));
         });
     row("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 3).drivers.clear(); });
+        [home](ClusterPlan &p, PackSurveys &packs) {
+            home(p, packs, 3).driverJarByDatabaseType.clear();
+        });
     row("no driver in several homes is told once",
         {u"warning pack.driver connections/main/driverJar"_s},
         u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).drivers.clear();
-            home(p, packs, 3).drivers.clear();
+            home(p, packs, 0).driverJarByDatabaseType.clear();
+            home(p, packs, 3).driverJarByDatabaseType.clear();
         });
     row("all homes have the driver that the pack lacks", {}, {},
         [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->drivers.clear();
+            packs.source->driverJarByDatabaseType.clear();
             for (qsizetype i = 0; i < p.nodes.size(); ++i)
                 home(p, packs, i);
         });
     row("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
         u"needs SVN client libraries"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->libraries.removeFirst(); });
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->installedJarNames.removeFirst(); });
     row("no Trilead", {u"warning pack.svn-client deploymentSync/clientJars"_s},
         u"needs SVN client libraries"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->libraries.removeLast(); });
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->installedJarNames.removeLast(); });
     row("plan and pack have one jar each", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {
-        packs.source->libraries.removeLast();
+        packs.source->installedJarNames.removeLast();
         p.deploymentSync.clientJars = {u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
     });
     row("no Subversion", {u"hint sync.none deploymentSync/kind"_s}, {},
         [](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->libraries.removeFirst();
+            packs.source->installedJarNames.removeFirst();
             p.deploymentSync = {};
         });
 }

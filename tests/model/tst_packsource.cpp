@@ -22,7 +22,7 @@ const QString kVersion = u"bin/version.txt"_s;
 void put(const QString &path, const QByteArray &bytes, unsigned mode = 0644)
 {
     QVERIFY(QDir().mkpath(QFileInfo(path).path()));
-    QVERIFY_OK(writeFile(path, bytes, kPublicFile));
+    QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     QCOMPARE(::chmod(qPrintable(path), mode), 0);
 }
 
@@ -376,8 +376,8 @@ private slots:
     void stock_trees_open_as_packs()
     {
         DAS_NEEDS_STOCK();
-        for (const QString &tree : test::stockTrees())
-            QVERIFY_OK(openPack(test::stockFolder() + u'/' + tree));
+        for (const QString &tree : test::unpackedPackNames())
+            QVERIFY_OK(openPack(test::unpackedPacksFolder() + u'/' + tree));
     }
 };
 

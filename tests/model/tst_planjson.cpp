@@ -157,7 +157,8 @@ void TestPlanJson::keys_are_written_in_a_fixed_order()
 
 void TestPlanJson::version_1_plan_gets_one_connection_named_mysql()
 {
-    ClusterPlan plan = test::guidePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    ClusterPlan plan =
+        test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().name = u"mysql"_s;
     plan.connection().urlOptions.clear();
     for (const SharedDatabase &shared : sharedDatabases())

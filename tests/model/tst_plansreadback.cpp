@@ -284,7 +284,7 @@ private slots:
     {
         QFETCH(const QString, product);
         QFETCH(const int, shape);
-        ClusterPlan plan = test::guidePlan(shapes()[shape].pattern, product);
+        ClusterPlan plan = test::samplePlanWithGuidePaths(shapes()[shape].pattern, product);
         shapes()[shape].make(plan);
         const Homes homes(plan, QString::fromLatin1(shapes()[shape].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -294,7 +294,7 @@ private slots:
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<NodeChanges> changes = computeChanges(
                 *homes.opened.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
-                test::kHomeSecrets, *homes.opened.homes[i].pack);
+                test::kInstalledPasswords, *homes.opened.homes[i].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 QVERIFY2(file.changes.isEmpty(), qPrintable(file.changes.first().editId));

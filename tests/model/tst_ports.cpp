@@ -213,8 +213,8 @@ void TestPorts::twelve_nodes_on_three_hosts_are_accepted()
     for (const Issue &issue : issuesOf(plan))
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
     const QString file = m_folder.filePath(u"good.dasplan"_s);
-    QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFile));
-    const test::CliRun run = test::runVerb({u"check"_s, file});
+    QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
+    const test::CliRun run = test::runCliCommand({u"check"_s, file});
     QVERIFY2(run.exitCode == ExitDone, run.out.constData());
 }
 
@@ -293,8 +293,8 @@ void TestPorts::each_port_error_is_reported_with_a_fix()
     QVERIFY2(issues[0].message.contains(text), qPrintable(issues[0].message));
 
     const QString file = m_folder.filePath(u"wrong.dasplan"_s);
-    QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFile));
-    const test::CliRun run = test::runVerb({u"check"_s, u"--json"_s, file});
+    QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
+    const test::CliRun run = test::runCliCommand({u"check"_s, u"--json"_s, file});
     QCOMPARE(run.exitCode, int(ExitNegative));
     const QJsonObject found = QJsonDocument::fromJson(run.out).array().first().toObject();
     QCOMPARE(found["rule"_L1].toString() + u' ' + found["where"_L1].toString(), error);

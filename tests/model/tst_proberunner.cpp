@@ -76,7 +76,7 @@ private slots:
         const test::FaultServer silent(test::Fault::Silent);
         ProbeRunner runner;
         QFuture<ProbeReport> future = runner.start(taskFor(silent.port()), 60s);
-        QTRY_COMPARE(silent.accepted(), 1);
+        QTRY_COMPARE(silent.acceptedConnectionCount(), 1);
         QElapsedTimer clock;
         clock.start();
         future.cancel();

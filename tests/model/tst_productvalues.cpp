@@ -67,7 +67,7 @@ QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValu
         row.values.replaceInStrings(u"CONFIGPATH"_s, product.contains("-analytics-"_L1)
                                                          ? u"/_system/analytics_config"_s
                                                          : u"/_system/config"_s);
-        if (row.place == kChangedFiles && row.file.endsWith("/datasources"_L1) &&
+        if (row.place == kChangedFilesMarker && row.file.endsWith("/datasources"_L1) &&
             product.startsWith("wso2am-"_L1))
             row.values.append(u"stats-datasources.xml"_s);
         if (row.values == QStringList{u"TASKS"_s})
@@ -210,7 +210,7 @@ private:
 void TestProductValues::initTestCase()
 {
     if (qEnvironmentVariableIsSet("CI"))
-        QVERIFY2(!stockFolder().isEmpty(), kMissingStockReason);
+        QVERIFY2(!unpackedPacksFolder().isEmpty(), kNoUnpackedPacksMessage);
 }
 
 void TestProductValues::configured_files_contain_the_expected_values_data()
@@ -220,8 +220,8 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
     QTest::addColumn<EventStoreKind>("store");
     QTest::addColumn<QStringList>("tables");
 
-    for (const QString &pack : knownPacks()) {
-        const QString product = productOf(pack);
+    for (const QString &pack : testPackNames()) {
+        const QString product = productIdOfPack(pack);
         for (const EventStoreKind store : {EventStoreKind::HBase, EventStoreKind::Database}) {
             const bool isHBase = store == EventStoreKind::HBase;
             const auto row = [&](Pattern pattern, const QStringList &tables) {
@@ -256,11 +256,11 @@ void TestProductValues::configured_files_contain_the_expected_values()
     for (const QString &name : tables) {
         const Result<QList<ExpectedValue>> read = readValueTable(name);
         QVERIFY_OK(read);
-        table += fillPlaceholders(productOf(pack), *read);
+        table += fillPlaceholders(productIdOfPack(pack), *read);
     }
-    const auto source = packNamed(pack);
+    const auto source = openTestPack(pack);
     QVERIFY_OK(source);
-    const ClusterPlan plan = planFor(pattern, productOf(pack), store);
+    const ClusterPlan plan = samplePlanWithEventStore(pattern, productIdOfPack(pack), store);
     QCOMPARE_EQ(plan.nodes.size(), pattern == Pattern::MinimumHa ? 2 : 7);
     for (const NodePlan &node : plan.nodes) {
         const Result<NodeChanges> changes = changesOf(plan, node, **source);
@@ -279,7 +279,7 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
             continue;
         ++checked;
         QStringList actual;
-        if (row.place == kChangedFiles) {
+        if (row.place == kChangedFilesMarker) {
             for (const FileChange &file : changes.files) {
                 if (file.path.startsWith(row.file + u'/'))
                     actual.append(file.path.mid(row.file.size() + 1));
@@ -307,10 +307,10 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
 void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
 {
     DAS_NEEDS_STOCK();
-    const auto pack = packNamed(u"wso2das-3.1.0"_s);
+    const auto pack = openTestPack(u"wso2das-3.1.0"_s);
     QVERIFY_OK(pack);
-    ClusterPlan plan =
-        planFor(Pattern::FullyDistributed, u"wso2das-3.1.0"_s, EventStoreKind::HBase);
+    ClusterPlan plan = samplePlanWithEventStore(Pattern::FullyDistributed, u"wso2das-3.1.0"_s,
+                                                EventStoreKind::HBase);
     const NodePlan second = plan.nodesWith(Role::Analyzer).at(1);
     plan.nodes.removeOne(second);
     plan.spark.masterCount = 1;
@@ -361,8 +361,8 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent_data()
     QTest::addColumn<Pattern>("pattern");
     QTest::addColumn<EventStoreKind>("store");
 
-    for (const QString &pack : knownPacks()) {
-        for (const Pattern pattern : profileById(productOf(pack))->patterns) {
+    for (const QString &pack : testPackNames()) {
+        for (const Pattern pattern : profileById(productIdOfPack(pack))->patterns) {
             for (const EventStoreKind store : {EventStoreKind::HBase, EventStoreKind::Database}) {
                 QTest::addRow("%s, %s, %s", qPrintable(pack), qPrintable(patternName(pattern)),
                               store == EventStoreKind::HBase ? "HBase" : "MySQL")
@@ -378,9 +378,9 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
     QFETCH(Pattern, pattern);
     QFETCH(EventStoreKind, store);
 
-    const auto source = packNamed(pack);
+    const auto source = openTestPack(pack);
     QVERIFY_OK(source);
-    const ClusterPlan plan = planFor(pattern, productOf(pack), store);
+    const ClusterPlan plan = samplePlanWithEventStore(pattern, productIdOfPack(pack), store);
     const QString configuration = profileById(plan.product)->configuration;
     for (const NodePlan &node : plan.nodes) {
         const Result<NodeChanges> changes = changesOf(plan, node, **source);

@@ -128,7 +128,7 @@ private:
     static void put(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
-        QVERIFY_OK(writeFile(path, bytes, kPublicFile));
+        QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
     /// `withNew`: a file in a folder of its own, too.

@@ -113,7 +113,7 @@ private slots:
         QVERIFY(QDir(m_folder.path()).mkpath(u"repository/conf/security"_s));
         const QByteArray path = "repository/conf/security/cipher-text.properties";
         QVERIFY_OK(writeFile(m_folder.filePath(QString::fromLatin1(path)),
-                             "Carbon.Security.KeyStore.Password=[wso2carbon]\n", kPublicFile));
+                             "Carbon.Security.KeyStore.Password=[wso2carbon]\n", kPublicFileMode));
         const Result<QByteArray> files = run(commandsWith(u"grep -r"_s));
         QVERIFY_OK(files);
         QCOMPARE(files->trimmed(), path);

@@ -24,7 +24,7 @@ private slots:
         if (killed == 0) {
             const RunFolder folder;
             const Result<> written =
-                writeFile(folder.filePath(u"password"_s), "secret", kPrivateFile);
+                writeFile(folder.filePath(u"password"_s), "secret", kPrivateFileMode);
             ::_exit(written ? 0 : 1); // without its destructor
         }
         QCOMPARE(::waitpid(killed, nullptr, 0), killed);

@@ -24,7 +24,7 @@ private slots:
         const Result<RecognisedPack> recognised = recognisePack(**pack);
         QVERIFY_OK(recognised);
         QVERIFY(recognised->profile != nullptr);
-        QCOMPARE(recognised->profile->id, kSamplePackProduct);
+        QCOMPARE(recognised->profile->id, kSamplePackProductId);
         const std::unique_ptr<PackSource> original = samplePack();
         QVERIFY(samplePackFiles().size() > 10);
         for (const QString &name : samplePackFiles()) {

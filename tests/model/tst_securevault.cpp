@@ -32,7 +32,7 @@ Result<NodeChanges> changesOf(const ClusterPlan &plan, const NodePlan &node, con
 ClusterPlan vaultPlan(Pattern pattern, const QString &product,
                       EventStoreKind store = EventStoreKind::Database)
 {
-    ClusterPlan plan = test::planFor(pattern, product, store);
+    ClusterPlan plan = test::samplePlanWithEventStore(pattern, product, store);
     plan.cluster.secureVault = true;
     return plan;
 }
@@ -105,8 +105,8 @@ class TestSecureVault : public QObject {
         QTest::addColumn<QString>("pack");
         QTest::addColumn<Pattern>("pattern");
         QTest::addColumn<EventStoreKind>("store");
-        for (const QString &pack : test::knownPacks()) {
-            for (const Pattern pattern : profileById(test::productOf(pack))->patterns) {
+        for (const QString &pack : test::testPackNames()) {
+            for (const Pattern pattern : profileById(test::productIdOfPack(pack))->patterns) {
                 for (const EventStoreKind store : {EventStoreKind::HBase, EventStoreKind::Database})
                     QTest::addRow("%s, %s, %s", qPrintable(pack), qPrintable(patternName(pattern)),
                                   store == EventStoreKind::HBase ? "HBase" : "MySQL")
@@ -122,9 +122,9 @@ private slots:
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
         QFETCH(EventStoreKind, store);
-        const auto source = test::packNamed(pack);
+        const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
-        const ClusterPlan plan = vaultPlan(pattern, test::productOf(pack), store);
+        const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
         // (facts: vault, spark)
         const bool executorsRead =
             QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
@@ -156,9 +156,9 @@ private slots:
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
         QFETCH(EventStoreKind, store);
-        const auto source = test::packNamed(pack);
+        const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
-        const ClusterPlan plan = vaultPlan(pattern, test::productOf(pack), store);
+        const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
         const ProductProfile &profile = *profileById(plan.product);
         const QString security = profile.configuration + u"/security/"_s;
         for (const NodePlan &node : plan.nodes) {
@@ -198,9 +198,9 @@ private slots:
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
         QFETCH(EventStoreKind, store);
-        const auto source = test::packNamed(pack);
+        const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
-        const ClusterPlan plan = vaultPlan(pattern, test::productOf(pack), store);
+        const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
         const NodePlan &node = plan.nodes.first();
         Result<NodeChanges> changes = changesOf(plan, node, **source);
         QVERIFY_OK(changes);
@@ -258,7 +258,7 @@ private slots:
         QFETCH(QByteArray, line);
         QFETCH(QString, message);
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
+        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const QString tool = u"repository/conf/security/cipher-tool.properties"_s;
         const QString text = u"repository/conf/security/cipher-text.properties"_s;
         const NodeChanges edited = added({{tool, line}, {text, "A=[x]"}});
@@ -271,7 +271,7 @@ private slots:
     void more_than_500_aliases_are_refused()
     {
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
+        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         QByteArray tool;
         QByteArray text;
         for (int i = 0; i < 1000; ++i) {
@@ -306,7 +306,7 @@ private slots:
         QFETCH(QByteArray, line);
         QFETCH(QString, message);
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
+        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const QString path = u"repository/conf/security/"_s + file;
         const NodeChanges edited = added({{path, line}});
         const Result<NodeChanges> changes =
@@ -339,10 +339,10 @@ private slots:
         QFETCH(QByteArray, before);
         QFETCH(QByteArray, after);
         QFETCH(QString, alias);
-        for (const QString &name : test::knownPacks()) {
-            const auto pack = test::packNamed(name);
+        for (const QString &name : test::testPackNames()) {
+            const auto pack = test::openTestPack(name);
             QVERIFY_OK(pack);
-            const ClusterPlan plan = vaultPlan(Pattern::MinimumHa, test::productOf(name));
+            const ClusterPlan plan = vaultPlan(Pattern::MinimumHa, test::productIdOfPack(name));
             const QString folder = profileById(plan.product)->configuration + u'/';
             FileChange edited;
             edited.path = folder + file;
@@ -366,7 +366,7 @@ private slots:
     void alias_that_matches_different_passwords_is_refused()
     {
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
+        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const NodeChanges edited =
             added({{u"repository/conf/security/cipher-tool.properties"_s,
                     "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
@@ -380,7 +380,7 @@ private slots:
     void vaulted_password_is_not_overwritten_with_the_vault_disabled()
     {
         const auto sample = samplePack();
-        ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
+        ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const NodePlan &node = plan.nodes.first();
         const Result<NodeChanges> vaulted = changesOf(plan, node, *sample);
         QVERIFY_OK(vaulted);
@@ -426,7 +426,7 @@ private slots:
     void preview_masks_stored_passwords_and_shows_alias_targets()
     {
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
+        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const Result<NodeChanges> changes = changesOf(plan, plan.nodes.first(), *sample);
         QVERIFY_OK(changes);
         QString shown;

@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptHome;
+using test::BundleScriptFixture;
 using test::ScriptRun;
 
 namespace {
@@ -30,7 +30,7 @@ const QByteArray kLauncher =
 class TestServerAccount : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<ScriptHome> m_node;
+    std::unique_ptr<BundleScriptFixture> m_node;
 
     ScriptRun run(const QString &script, const QStringList &steps = {}) const
     {
@@ -51,10 +51,10 @@ class TestServerAccount : public QObject {
 private slots:
     void init()
     {
-        m_node = std::make_unique<ScriptHome>();
-        ScriptHome::put(m_node->bundle + u"/das-setup/job.sh"_s,
-                        jobScript(*profileById(u"wso2das-3.0.0"_s), m_node->node));
-        ScriptHome::put(m_node->home + u"/bin/wso2server.sh"_s, kLauncher);
+        m_node = std::make_unique<BundleScriptFixture>();
+        BundleScriptFixture::createFile(m_node->bundle + u"/das-setup/job.sh"_s,
+                                        jobScript(*profileById(u"wso2das-3.0.0"_s), m_node->node));
+        BundleScriptFixture::createFile(m_node->home + u"/bin/wso2server.sh"_s, kLauncher);
         qputenv("das_start", "sh bin/wso2server.sh");
         qputenv("das_started_as", "sh bin/wso2server.sh");
         qputenv("das_timeout", "1");
@@ -103,7 +103,7 @@ private slots:
     void failed_job_does_not_restart_as_root_from_files_of_another_user()
     {
         m_node->giveTo(kDaemon);
-        ScriptHome::put(m_node->bundle + u"/das-setup/rollback.sh"_s, "exit 2\n");
+        BundleScriptFixture::createFile(m_node->bundle + u"/das-setup/rollback.sh"_s, "exit 2\n");
         qputenv("das_account", "root");
         const ScriptRun job = run(u"job.sh"_s, {u"stop"_s, u"rollback"_s});
         QVERIFY2(job.output.endsWith("ended 3\n"_L1), qPrintable(job.output));

@@ -197,7 +197,7 @@ private slots:
     void best_matching_language_is_chosen()
     {
         QFETCH(QStringList, wanted);
-        QTEST(languageFor(wanted), "code");
+        QTEST(bestSupportedLanguage(wanted), "code");
     }
 
     void arguments_are_isolated_in_right_to_left_languages()

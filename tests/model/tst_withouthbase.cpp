@@ -95,12 +95,12 @@ void TestWithoutHBase::every_record_store_uses_mysql_data()
     QTest::addColumn<QString>("tree"); // empty: the sample pack
     QTest::addColumn<Pattern>("pattern");
     QStringList trees{QString()};
-    for (const QString &tree : stockTrees())
+    for (const QString &tree : unpackedPackNames())
         if (profileById(tree) != nullptr)
             trees.append(tree);
     for (const QString &tree : std::as_const(trees))
         for (const Pattern pattern :
-             profileById(tree.isEmpty() ? kSamplePackProduct : tree)->patterns)
+             profileById(tree.isEmpty() ? kSamplePackProductId : tree)->patterns)
             QTest::addRow("%s %s", tree.isEmpty() ? "sample pack" : qPrintable(tree),
                           qPrintable(patternName(pattern)))
                 << tree << pattern;
@@ -110,10 +110,10 @@ void TestWithoutHBase::every_record_store_uses_mysql()
 {
     QFETCH(QString, tree);
     QFETCH(Pattern, pattern);
-    const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProduct : tree);
+    const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProductId : tree);
     const Result<std::unique_ptr<PackSource>> pack =
         tree.isEmpty() ? Result<std::unique_ptr<PackSource>>(samplePack())
-                       : openPack(stockFolder() + u'/' + tree);
+                       : openPack(unpackedPacksFolder() + u'/' + tree);
     QVERIFY_OK(pack);
     const ClusterPlan plan = planWithoutHBase(pattern, profile.id);
     const QString sources = profile.configuration + u"/datasources/analytics-datasources.xml"_s;

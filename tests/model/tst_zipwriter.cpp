@@ -82,7 +82,7 @@ private slots:
         const QString path = folder.filePath(u"a.zip"_s);
         const Result<Zip> zip = zipOf(someFiles());
         QVERIFY_OK(zip);
-        QVERIFY_OK(writeFile(path, zip->bytes, kPrivateFile));
+        QVERIFY_OK(writeFile(path, zip->bytes, kPrivateFileMode));
         const QString listing = runTool(u"unzip"_s, {u"-Z"_s, u"-T"_s, path});
         for (const QString &mode :
              {u"-rw-r--r--"_s, u"-rwxr-xr-x"_s, u"-rw-------"_s, u"-rw-r-----"_s})
@@ -97,7 +97,7 @@ private slots:
         const QTemporaryDir folder;
         const Result<Zip> zip = zipOf(someFiles());
         QVERIFY_OK(zip);
-        QVERIFY_OK(writeFile(folder.filePath(u"a.zip"_s), zip->bytes, kPrivateFile));
+        QVERIFY_OK(writeFile(folder.filePath(u"a.zip"_s), zip->bytes, kPrivateFileMode));
         const auto pack = openPack(folder.filePath(u"a.zip"_s));
         QVERIFY_OK(pack);
         for (const BundleFile &file : someFiles()) {

@@ -25,7 +25,7 @@ class FirstHour : public QObject {
     test::KeyboardUser m_typist;
     bool m_hasFailed = false;
 
-    test::WizardDriver &driver() { return m_typist.person().driver(); }
+    test::WizardDriver &driver() { return m_typist.simulatedUser().driver(); }
     QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
 
 private slots:
@@ -41,30 +41,30 @@ private slots:
     {
         QSettings().clear(); // no way to deploy was ever chosen
         m_typist.enter(qEnvironmentVariable("DAS_PACK"));
-        m_typist.person().press(Qt::Key_M, Qt::AltModifier);
+        m_typist.simulatedUser().press(Qt::Key_M, Qt::AltModifier);
         QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
         m_typist.continueTo(u"databases"_s);
         m_typist.enter(qEnvironmentVariable("DAS_DATABASE_HOST"));
         m_typist.tabTo(u"mysqlPasswordEdit"_s);
         m_typist.enter(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
-        m_typist.person().click(u"downloadJarsButton"_s);
+        m_typist.simulatedUser().click(u"downloadJarsButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
                                  kDeploying);
         m_typist.continueTo(u"nodes"_s);
         m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
-        m_typist.person().press(Qt::Key_Return);
+        m_typist.simulatedUser().press(Qt::Key_Return);
         m_typist.continueTo(u"deployment-synchronizer"_s);
-        m_typist.person().press(Qt::Key_O, Qt::AltModifier); // "None"
+        m_typist.simulatedUser().press(Qt::Key_O, Qt::AltModifier); // "None"
         m_typist.continueTo(u"write"_s);
         QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
     }
 
     void empty_hosts_are_ready()
     {
-        m_typist.person().click(u"writeRemedyButton"_s);
+        m_typist.simulatedUser().click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        m_typist.person().click(u"writeRemedyButton"_s);
+        m_typist.simulatedUser().click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }

@@ -49,21 +49,21 @@ class TestAnsible : public QObject {
     /// The user's part of the export: settings, and the vault.
     void fillIn()
     {
-        m_cluster.put(u"out/group_vars/all/settings.yml"_s,
-                      m_cluster.settings() +
-                          "ansible_ssh_common_args: -o StrictHostKeyChecking=accept-new "
-                          "-o UserKnownHostsFile=" +
-                          path(u"known"_s).toUtf8() + '\n');
+        m_cluster.createFile(u"out/group_vars/all/settings.yml"_s,
+                             m_cluster.settings() +
+                                 "ansible_ssh_common_args: -o StrictHostKeyChecking=accept-new "
+                                 "-o UserKnownHostsFile=" +
+                                 path(u"known"_s).toUtf8() + '\n');
         auto server = m_cluster.servers.begin();
         for (const QString &host : ansibleHosts(m_plan))
             nameHost(host, *server++);
         const auto quoted = [](QString text) {
             return (u'\'' + text.replace(u'\'', u"''"_s) + u"'\n"_s).toUtf8();
         };
-        m_cluster.put(u"out/group_vars/all/vault.yml"_s,
-                      "vault_mysql_password: !unsafe " + quoted(kMySqlPassword) +
-                          "vault_svn_password: !unsafe " + quoted(kSvnPassword));
-        m_cluster.put(u"vault-password"_s, "of the vault\n");
+        m_cluster.createFile(u"out/group_vars/all/vault.yml"_s,
+                             "vault_mysql_password: !unsafe " + quoted(kMySqlPassword) +
+                                 "vault_svn_password: !unsafe " + quoted(kSvnPassword));
+        m_cluster.createFile(u"vault-password"_s, "of the vault\n");
         QCOMPARE(run(u"ansible-vault"_s, {u"encrypt"_s, u"group_vars/all/vault.yml"_s}).exitCode,
                  0);
     }
@@ -71,7 +71,7 @@ class TestAnsible : public QObject {
     void nameHost(const QString &host, const test::SshServer &server,
                   const QString &python = u"/usr/bin/python3"_s) const
     {
-        m_cluster.put(
+        m_cluster.createFile(
             u"out/host_vars/"_s + host + u"/settings.yml"_s,
             "ansible_host: 127.0.0.1\nansible_port: " + QByteArray::number(server.port()) +
                 "\nansible_python_interpreter: " + python.toUtf8() + '\n');
@@ -116,8 +116,8 @@ private slots:
         const QByteArrayView name = "own.invalid";
         QVERIFY(::unshare(CLONE_NEWUTS) == 0 && ::sethostname(name.data(), name.size()) == 0);
         m_cluster.start();
-        const test::CliRun written =
-            test::runVerb({u"ansible"_s, path(u"cluster.dasplan"_s), u"--out"_s, path(u"out"_s)});
+        const test::CliRun written = test::runCliCommand(
+            {u"ansible"_s, path(u"cluster.dasplan"_s), u"--out"_s, path(u"out"_s)});
         QVERIFY2(written.exitCode == 0, written.err.constData());
         fillIn();
     }
@@ -144,7 +144,7 @@ private slots:
     {
         const QString edited = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         const QByteArray stock = readFile(edited).value();
-        QVERIFY_OK(writeFile(edited, stock + "\n", kPublicFile));
+        QVERIFY_OK(writeFile(edited, stock + "\n", kPublicFileMode));
         m_cluster.chownToServerUser(edited);
         const PlaybookRun refused =
             run(u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s});
@@ -155,10 +155,10 @@ private slots:
         QCOMPARE(test::firstDifference(m_cluster.snapshotHome(m_plan.nodes[0]),
                                        m_cluster.before[m_plan.nodes[0].id]),
                  QString());
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
         QVERIFY(QFile::remove(edited));
         m_cluster.before.insert(m_plan.nodes[1].id, {});
-        QVERIFY_OK(writeFile(edited, stock, kPublicFile));
+        QVERIFY_OK(writeFile(edited, stock, kPublicFileMode));
         m_cluster.chownToServerUser(edited);
         m_cluster.before.insert(m_plan.nodes[1].id, m_cluster.snapshotHome(m_plan.nodes[1]));
     }
@@ -174,7 +174,7 @@ private slots:
         QVERIFY2(refused.output.contains("Nothing was changed on the others"),
                  refused.output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
 
     /// Its network ends as soon as its files are in place, before it can say so.
@@ -183,7 +183,7 @@ private slots:
         const auto dying = std::next(m_cluster.servers.begin());
         const QByteArray process = QByteArray::number(dying->processId());
         const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
-        m_cluster.put(
+        m_cluster.createFile(
             u"python"_s,
             "#!/bin/sh\nsaid=$(/usr/bin/python3 \"$@\")\nstatus=$?\ncmp -s " +
                 (m_plan.nodes[1].home + axis2 + u' ' + m_plan.nodes[3].home + axis2).toUtf8() +
@@ -197,7 +197,7 @@ private slots:
         QVERIFY2(
             lost.output.contains("receiver2 cannot be reached: its files are all old or all new"),
             lost.output.constData());
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
         for (const NodePlan &node : m_plan.nodes) {
             if (node.id != u"receiver2"_s)
                 QCOMPARE(
@@ -227,7 +227,7 @@ private slots:
             for (const FileChange &file : changes->files) {
                 const QFileInfo info(node.home + u'/' + file.path);
                 QCOMPARE(readFile(info.filePath()).value(), file.after);
-                QCOMPARE(info.owner().toLatin1(), QByteArray(test::kServerAccount));
+                QCOMPARE(info.owner().toLatin1(), QByteArray(test::kServerUserName));
                 const bool isPrivate = file.path.contains(u"-datasources"_s);
                 QVERIFY(!isPrivate || (info.permissions() & QFile::ReadOther) == 0);
             }
@@ -236,7 +236,7 @@ private slots:
                 readFile(path(u"hosts/"_s + node.id))->contains(node.ip.toUtf8() + " own.invalid"));
         }
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), m_plan.nodes[2].home);
-        const QStringList started = m_cluster.java.starts();
+        const QStringList started = m_cluster.java.startedServerFolders();
         QCOMPARE(started.size(), m_plan.nodes.size());
         QCOMPARE(started.first(), m_plan.nodes.first().home);
         QCOMPARE(started.last(), m_plan.node(u"dashboard"_s)->home);
@@ -255,15 +255,15 @@ private slots:
     {
         const QString edited = m_plan.nodes[1].home + u"/repository/conf/registry.xml"_s;
         const QByteArray configured = readFile(edited).value();
-        QVERIFY_OK(writeFile(edited, configured + "\n", kPublicFile));
+        QVERIFY_OK(writeFile(edited, configured + "\n", kPublicFileMode));
         const PlaybookRun refused =
             run(u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"rollback.yml"_s});
         QVERIFY(refused.exitCode != 0);
         QVERIFY2(refused.output.contains("registry.xml was edited since"),
                  refused.output.constData());
         QVERIFY(m_cluster.snapshotHome(m_plan.nodes[0]) != m_cluster.before[m_plan.nodes[0].id]);
-        QCOMPARE(m_cluster.java.running(), m_plan.nodes.size());
-        QVERIFY_OK(writeFile(edited, configured, kPublicFile));
+        QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
+        QVERIFY_OK(writeFile(edited, configured, kPublicFileMode));
     }
 
     void rollback_restores_every_byte()
@@ -271,7 +271,7 @@ private slots:
         const PlaybookRun back = run(u"ansible-playbook"_s, {u"rollback.yml"_s});
         QVERIFY2(back.exitCode == 0, back.output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
 };
 

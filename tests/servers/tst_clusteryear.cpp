@@ -29,7 +29,7 @@ namespace das {
 class TestClusterYear : public QObject {
     Q_OBJECT
 
-    test::OwnNetwork m_network;
+    test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     ClusterPlan &m_plan = m_cluster.plan;
     QHash<QString, Roles> m_roles; ///< of each home
@@ -39,12 +39,12 @@ class TestClusterYear : public QObject {
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             m_roles.insert(node.home, node.roles);
-        m_cluster.put(u"cluster.dasplan"_s, planToJson(m_plan));
-        m_cluster.writeSettingsWithAddresses();
-        return test::runVerb(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                         u"--settings"_s, m_cluster.path(u"settings.yml"_s),
-                                         u"--no-databases"_s} +
-                             more);
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        m_cluster.writeAnsibleAndSshSettings();
+        return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                               u"--settings"_s, m_cluster.path(u"settings.yml"_s),
+                                               u"--no-databases"_s} +
+                                   more);
     }
 
     static void setPassword(const QByteArray &password)
@@ -78,7 +78,7 @@ class TestClusterYear : public QObject {
     {
         for (const NodePlan &node : m_plan.nodes)
             QVERIFY2(filesBehind(node) == 0, qPrintable(node.id));
-        QCOMPARE(m_cluster.java.running(), m_plan.nodes.size());
+        QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
     /// The home of a machine that was just set up.
@@ -117,7 +117,7 @@ private slots:
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             const QFileInfo process(u"/proc/%1"_s.arg(test::StandInJava::processOf(node.home)));
-            QCOMPARE(process.owner(), QString::fromLatin1(test::kServerAccount));
+            QCOMPARE(process.owner(), QString::fromLatin1(test::kServerUserName));
         }
     }
 
@@ -138,7 +138,7 @@ private slots:
     {
         const QString file = m_plan.node(u"dashboard"_s)->home + u"/repository/conf/carbon.xml"_s;
         const QByteArray edit = "<!-- <password>own</password> -->";
-        QVERIFY_OK(writeFile(file, readFile(file).value() + edit, kPublicFile));
+        QVERIFY_OK(writeFile(file, readFile(file).value() + edit, kPublicFileMode));
         const auto node = std::ranges::find(m_plan.nodes, u"dashboard"_s, &NodePlan::id);
         for (const QString &name : {u"first.example.com"_s, u"second.example.com"_s}) {
             node->hostName = name;
@@ -148,7 +148,7 @@ private slots:
             QVERIFY(readFile(file).value().contains(name.toUtf8()));
             QVERIFY(readFile(file).value().endsWith(edit));
         }
-        QVERIFY_OK(writeFile(file, readFile(file).value().chopped(edit.size()), kPublicFile));
+        QVERIFY_OK(writeFile(file, readFile(file).value().chopped(edit.size()), kPublicFileMode));
     }
 
     void new_node_joins_while_the_others_keep_running()
@@ -210,10 +210,10 @@ private slots:
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"JAVA_HOME"_s, m_cluster.java.home());
         boot.setProcessEnvironment(environment);
-        boot.start(u"su"_s, {QString::fromLatin1(test::kServerAccount), u"-s"_s, u"/bin/sh"_s,
+        boot.start(u"su"_s, {QString::fromLatin1(test::kServerUserName), u"-s"_s, u"/bin/sh"_s,
                              u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
         QVERIFY(boot.waitForFinished());
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.java.running(), m_plan.nodes.size(), 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.java.runningServerCount(), m_plan.nodes.size(), 60'000);
         QCOMPARE(news(), u"+indexer1"_s);
     }
 
@@ -225,7 +225,7 @@ private slots:
         const test::CliRun failed = run();
         QCOMPARE(failed.exitCode, int(ExitNegative));
         QVERIFY2(failed.out.contains("failed      analyzer1"), failed.out.constData());
-        QCOMPARE(m_cluster.java.running(), m_plan.nodes.size());
+        QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
         const QStringList changed{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QCOMPARE(filesBehind(node) == 0, changed.contains(node.id));
@@ -262,7 +262,7 @@ private slots:
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
         QCOMPARE(news(), u"+copy"_s);
         QCOMPARE(::kill(test::StandInJava::serverProcessId(copy.home), SIGTERM), 0);
-        QTRY_COMPARE(m_cluster.java.running(), m_plan.nodes.size());
+        QTRY_COMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
     /// Of those that several nodes have.
@@ -291,9 +291,10 @@ private slots:
         QStringList arguments{u"import"_s, u"--out"_s, m_cluster.path(u"read.dasplan"_s)};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             arguments.append(node.home);
-        const test::CliRun read = test::runVerb(arguments);
+        const test::CliRun read = test::runCliCommand(arguments);
         QVERIFY2(read.exitCode == ExitDone, (read.out + read.err).constData());
-        const test::CliRun compared = test::runVerb({u"diff"_s, m_cluster.path(u"read.dasplan"_s)});
+        const test::CliRun compared =
+            test::runCliCommand({u"diff"_s, m_cluster.path(u"read.dasplan"_s)});
         QVERIFY2(compared.exitCode == ExitDone, (compared.out + compared.err).constData());
         QCOMPARE(compared.out, QByteArray());
     }

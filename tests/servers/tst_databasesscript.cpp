@@ -23,7 +23,7 @@ class TestDatabasesScript : public QObject {
     static void put(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
-        QVERIFY_OK(writeFile(path, bytes, kPublicFile));
+        QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
     /// Runs it in a home whose scripts make one table each; the only question gets the password.

@@ -45,12 +45,12 @@ private slots:
     /// A healthy HBase: a master, one that waits, and two region servers.
     void init()
     {
-        QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", m_master.port())));
+        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", m_master.port())));
         QVERIFY(write(u"/hbase/backup-masters/hbase-spare,16000,1450000000000"_s, "PBUF"));
-        QVERIFY(write(regionServer(m_firstServer.port()), test::regionServerData("1.2.6")));
-        QVERIFY(write(regionServer(m_secondServer.port()), test::regionServerData("1.1.2")));
+        QVERIFY(write(regionServer(m_firstServer.port()), test::regionServerZnodeData("1.2.6")));
+        QVERIFY(write(regionServer(m_secondServer.port()), test::regionServerZnodeData("1.1.2")));
         QVERIFY(write(u"/hbase/meta-region-server"_s,
-                      test::masterData("hbase-slave", m_secondServer.port())));
+                      test::masterZnodeData("hbase-slave", m_secondServer.port())));
     }
     void cleanup() { test::removeZnode(m_zooKeeperPort, u"/hbase"_s); }
 
@@ -101,8 +101,8 @@ private slots:
         const QString path = u"/hbase/meta-region-server"_s;
         QVERIFY(test::removeZnode(m_zooKeeperPort, path));
         if (!isGone)
-            QVERIFY(write(path, test::masterData("hbase-slave", m_secondServer.port(),
-                                                 test::kStartCode - 1)));
+            QVERIFY(write(path, test::masterZnodeData("hbase-slave", m_secondServer.port(),
+                                                      test::kServerStartTimeMs - 1)));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
         const ProbeReport report = test::reportOf(reports, u"region-servers"_s);
@@ -117,10 +117,11 @@ private slots:
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<QString>("words");
         QTest::newRow("waiting") << Fault::None
-                                 << test::hbaseAnswer("org.x.ServerNotRunningYetException")
+                                 << test::hbaseRpcResponse("org.x.ServerNotRunningYetException")
                                  << u"is not ready yet: ServerNotRunningYetException"_s;
         QTest::newRow("frozen") << Fault::Silent << QByteArray() << u"does not respond"_s;
-        QTest::newRow("Kerberos") << Fault::None << test::hbaseAnswer("org.x.AccessDeniedException")
+        QTest::newRow("Kerberos") << Fault::None
+                                  << test::hbaseRpcResponse("org.x.AccessDeniedException")
                                   << u"requires Kerberos"_s;
         QTest::newRow("another") << Fault::WrongProtocol << QByteArray()
                                  << u"it responds with HTTP"_s;
@@ -131,13 +132,13 @@ private slots:
         QFETCH(const QByteArray, answer);
         QFETCH(const QString, words);
         const FaultServer server(fault, answer);
-        QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", server.port())));
+        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", server.port())));
         QList<ProbeReport> reports = test::runProbeTask(task(), 2s);
         QCOMPARE(troubleIn(reports), u"master:failed"_s);
         QVERIFY2(test::reportOf(reports, u"master"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
-        QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", m_master.port())));
-        QVERIFY(write(regionServer(server.port()), test::regionServerData("1.1.2")));
+        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", m_master.port())));
+        QVERIFY(write(regionServer(server.port()), test::regionServerZnodeData("1.1.2")));
         reports = test::runProbeTask(task(), 2s);
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
         QVERIFY2(test::reportOf(reports, u"region-servers"_s).summary.contains(words),
@@ -154,7 +155,7 @@ private slots:
 
     void refusing_master_is_the_only_failure()
     {
-        QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", test::freePort())));
+        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", test::freePort())));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
@@ -162,7 +163,8 @@ private slots:
 
     void master_other_than_the_planned_one_gives_a_hint()
     {
-        QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", m_firstServer.port())));
+        QVERIFY(
+            write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", m_firstServer.port())));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), QString());
         QVERIFY(test::reportOf(reports, u"master"_s)
@@ -172,7 +174,7 @@ private slots:
     void refusing_region_server_is_the_only_failure()
     {
         const int port = test::freePort();
-        QVERIFY(write(regionServer(port), test::regionServerData("1.1.2")));
+        QVERIFY(write(regionServer(port), test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s)
@@ -190,7 +192,7 @@ private slots:
     void unresolvable_name_is_the_only_failure()
     {
         QVERIFY(write(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
-                      test::regionServerData("1.1.2")));
+                      test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"names:failed master:skipped region-servers:skipped"_s);
         QVERIFY(test::reportOf(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
@@ -199,7 +201,7 @@ private slots:
     void name_resolving_to_another_address_is_a_warning()
     {
         QVERIFY(write(u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstServer.port()),
-                      test::regionServerData("1.1.2")));
+                      test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports =
             test::runProbeTask(task({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
         QVERIFY2(test::reportOf(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
@@ -220,7 +222,7 @@ private slots:
     {
         QFETCH(const QByteArray, version);
         for (const int port : {m_firstServer.port(), m_secondServer.port()})
-            QVERIFY(write(regionServer(port), test::regionServerData(version)));
+            QVERIFY(write(regionServer(port), test::regionServerZnodeData(version)));
         QTEST(troubleIn(test::runProbeTask(task())), "expected");
     }
 
@@ -263,7 +265,7 @@ private slots:
         const FaultServer server(Fault::Silent);
         ProbeRunner runner;
         QFuture<ProbeReport> future = runner.start(taskAt(server.port()), 60s);
-        QTRY_COMPARE(server.accepted(), 1);
+        QTRY_COMPARE(server.acceptedConnectionCount(), 1);
         QElapsedTimer clock;
         clock.start();
         future.cancel();
@@ -312,9 +314,9 @@ private:
 
     int m_zooKeeperPort = 0;
     test::ZooKeeperServer m_zooKeeper;
-    FaultServer m_master{Fault::None, test::hbaseAnswer()};
-    FaultServer m_firstServer{Fault::None, test::hbaseAnswer()};
-    FaultServer m_secondServer{Fault::None, test::hbaseAnswer()};
+    FaultServer m_master{Fault::None, test::hbaseRpcResponse()};
+    FaultServer m_firstServer{Fault::None, test::hbaseRpcResponse()};
+    FaultServer m_secondServer{Fault::None, test::hbaseRpcResponse()};
 };
 
 } // namespace das

@@ -75,7 +75,7 @@ private slots:
         QTest::addColumn<State>("state");
         QTest::newRow("standby") << State::Standby;
         QTest::newRow("Kerberos only") << State::KerberosOnly;
-        QTest::newRow("old version") << State::OldVersion;
+        QTest::newRow("old version") << State::HadoopVersion1;
     }
     void real_client_is_refused_by_an_unavailable_fake_namenode()
     {
@@ -122,9 +122,9 @@ private slots:
                                   << ProbeStatus::Failed << u"still starting"_s;
         QTest::newRow("Kerberos only") << Setup{.state = State::KerberosOnly} << u"server"_s
                                        << ProbeStatus::Failed << u"requires Kerberos"_s;
-        QTest::newRow("old version") << Setup{.state = State::OldVersion} << u"server"_s
+        QTest::newRow("old version") << Setup{.state = State::HadoopVersion1} << u"server"_s
                                      << ProbeStatus::Failed << u"version 4 of Hadoop's IPC"_s;
-        QTest::newRow("other server") << Setup{.state = State::OtherServer} << u"server"_s
+        QTest::newRow("other server") << Setup{.state = State::NonNameNodeService} << u"server"_s
                                       << ProbeStatus::Failed << u"but not a NameNode"_s;
         QTest::newRow("mute web server") << Setup{.state = State::HttpServer} << u"server"_s
                                          << ProbeStatus::Failed << u"it responds with HTTP"_s;
@@ -133,11 +133,11 @@ private slots:
         QTest::newRow("before 2.6")
             << Setup{.version = "2.5.2"} << u"server"_s << ProbeStatus::Warned << u"Hadoop 2.5.2"_s;
         QTest::newRow("no DataNode")
-            << Setup{.capacity = 0, .used = 0, .remaining = 0} << u"capacity"_s
+            << Setup{.capacityBytes = 0, .usedBytes = 0, .remainingBytes = 0} << u"capacity"_s
             << ProbeStatus::Failed << u"No DataNode has joined"_s;
         QTest::newRow("nearly full")
-            << Setup{.remaining = 10} << u"capacity"_s << ProbeStatus::Warned << u"Only 10"_s;
-        QTest::newRow("missing blocks") << Setup{.missingBlocks = 2} << u"capacity"_s
+            << Setup{.remainingBytes = 10} << u"capacity"_s << ProbeStatus::Warned << u"Only 10"_s;
+        QTest::newRow("missing blocks") << Setup{.missingBlockCount = 2} << u"capacity"_s
                                         << ProbeStatus::Warned << u"2 blocks are missing"_s;
         QTest::newRow("a folder of somebody else")
             << Setup{.mode = 0755} << u"writing"_s << ProbeStatus::Warned
@@ -217,7 +217,7 @@ private slots:
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;
         QFuture<ProbeReport> future = runner.start(taskFor(server.port()), 60s);
-        QTRY_COMPARE(server.accepted(), 1);
+        QTRY_COMPARE(server.acceptedConnectionCount(), 1);
         QElapsedTimer clock;
         clock.start();
         future.cancel();

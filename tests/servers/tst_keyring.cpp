@@ -180,8 +180,9 @@ void TestKeyring::no_reply_arrives_after_the_keyring_object_is_destroyed()
 /// Neither QtKeychain's fallback nor anything else wrote it down.
 void TestKeyring::cleanupTestCase()
 {
-    QCOMPARE(test::filesWith(QByteArray("word-5e1f"), m_session.path(u"."_s)), QStringList());
-    QCOMPARE(test::filesWith("DAS Setup", m_session.path(u"xdg_config_home"_s)), QStringList());
+    QCOMPARE(test::filesContaining(QByteArray("word-5e1f"), m_session.path(u"."_s)), QStringList());
+    QCOMPARE(test::filesContaining("DAS Setup", m_session.path(u"xdg_config_home"_s)),
+             QStringList());
 }
 
 } // namespace das

@@ -163,7 +163,7 @@ void TestRingPasswords::silent_keyring_times_out()
 
 void TestRingPasswords::cleanupTestCase()
 {
-    QCOMPARE(test::filesWith("of the ring", m_session.path(u"."_s)), QStringList());
+    QCOMPARE(test::filesContaining("of the ring", m_session.path(u"."_s)), QStringList());
 }
 
 } // namespace das

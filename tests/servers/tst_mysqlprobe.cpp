@@ -367,7 +367,7 @@ private slots:
         file.close();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", kPassword.toUtf8());
         const auto create = [&] {
-            return test::runVerb({u"databases"_s, file.fileName(), u"--create"_s});
+            return test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
         };
         const test::CliRun first = create();
         QVERIFY2(first.exitCode == 0, first.err.constData());
@@ -379,14 +379,14 @@ private slots:
 
         const QStringList arguments{u"probe"_s, file.fileName(), u"--only"_s, u"mysql"_s,
                                     u"--json"_s};
-        const test::CliRun healthy = test::runVerb(arguments);
+        const test::CliRun healthy = test::runCliCommand(arguments);
         QVERIFY2(healthy.exitCode == 0, healthy.out.constData());
         const QJsonArray reports = QJsonDocument::fromJson(healthy.out).array();
         QCOMPARE(reports.size(), 9);
         for (const QJsonValue &report : reports)
             QCOMPARE(report[u"status"_s].toString(), u"passed"_s);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "wrong");
-        QCOMPARE(test::runVerb(arguments).exitCode, 1);
+        QCOMPARE(test::runCliCommand(arguments).exitCode, 1);
         const test::CliRun refused = create();
         QCOMPARE(refused.exitCode, 3);
         QVERIFY2(refused.err.contains("wrong user or password"), refused.err.constData());

@@ -22,28 +22,29 @@ namespace das {
 class TestNodeCheckRun : public QObject {
     Q_OBJECT
 
-    test::OwnNetwork m_network;
+    test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     QTcpServer m_database;
 
     test::CliRun look(const QStringList &more = {}) const
     {
-        return test::runVerb(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                         u"--check"_s, u"--settings"_s,
-                                         m_cluster.path(u"settings.yml"_s)} +
-                             more);
+        return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                               u"--check"_s, u"--settings"_s,
+                                               m_cluster.path(u"settings.yml"_s)} +
+                                   more);
     }
 
     /// An SSH that asks before it trusts a host, as it comes.
     void writeSettings() const
     {
-        m_cluster.put(u"ssh_config"_s,
-                      "UserKnownHostsFile " + m_cluster.path(u"known"_s).toUtf8() +
-                          "\nGlobalKnownHostsFile none\nHostName 127.0.0.1\nPort " +
-                          QByteArray::number(m_cluster.servers.front().port()) + '\n');
-        m_cluster.put(u"settings.yml"_s, m_cluster.settings() + "das_check_hosts: true\n" +
-                                             "ansible_ssh_common_args: -F " +
-                                             m_cluster.path(u"ssh_config"_s).toUtf8() + '\n');
+        m_cluster.createFile(u"ssh_config"_s,
+                             "UserKnownHostsFile " + m_cluster.path(u"known"_s).toUtf8() +
+                                 "\nGlobalKnownHostsFile none\nHostName 127.0.0.1\nPort " +
+                                 QByteArray::number(m_cluster.servers.front().port()) + '\n');
+        m_cluster.createFile(u"settings.yml"_s, m_cluster.settings() + "das_check_hosts: true\n" +
+                                                    "ansible_ssh_common_args: -F " +
+                                                    m_cluster.path(u"ssh_config"_s).toUtf8() +
+                                                    '\n');
     }
 
 private slots:
@@ -53,7 +54,7 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
-        if (!m_network.enter() || !test::OwnNetwork::addAddress("10.0.0.1"))
+        if (!m_network.enter() || !test::NetworkSandbox::addAddress("10.0.0.1"))
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_cluster.start({u"receiver1"_s});
         ClusterPlan &plan = m_cluster.plan;
@@ -67,7 +68,7 @@ private slots:
         plan.deploymentSync.kind = SyncKind::None;
         plan.connection().host = u"127.0.0.1"_s;
         plan.connection().port = test::freePort();
-        m_cluster.put(u"cluster.dasplan"_s, planToJson(plan));
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
         writeSettings();
     }
 
@@ -104,7 +105,7 @@ private slots:
         QVERIFY2(other.start(m_cluster.path(u"key.pub"_s)), other.output().constData());
         QByteArray known = readFile(m_cluster.path(u"known"_s)).value();
         known.replace(0, known.indexOf(' '), "[127.0.0.1]:" + QByteArray::number(other.port()));
-        m_cluster.put(u"known"_s, known);
+        m_cluster.createFile(u"known"_s, known);
         writeSettings();
         const test::CliRun refused = look({u"--new-keys"_s});
         QCOMPARE(refused.exitCode, int(ExitNegative));

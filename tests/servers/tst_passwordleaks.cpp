@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-using test::LeakScene;
+using test::PasswordLeakChecker;
 using test::TracedRun;
 using enum test::PasswordSource;
 
@@ -64,7 +64,7 @@ private:
     QString path(const QString &name) const { return m_scene.path(name); }
     void keepInRing(const QString &key, const QString &password);
     TracedRun run(const QStringList &arguments, test::PasswordSource source = None,
-                  const test::PlantedPasswords &planted = LeakScene::kOld,
+                  const test::TestPasswords &planted = PasswordLeakChecker::kOldPasswords,
                   const QString &inject = {})
     {
         return m_scene.run(arguments, source, planted, inject);
@@ -72,7 +72,7 @@ private:
     QString plan() const { return test::samplePlanFile(path(u"cluster"_s)); }
     QString servers() const { return path(u"servers.dasplan"_s); }
 
-    LeakScene m_scene{QStringLiteral(DAS_SETUP_PROGRAM)};
+    PasswordLeakChecker m_scene{QStringLiteral(DAS_SETUP_PROGRAM)};
     test::MariaDbServer m_mariaDb;
     std::optional<test::SvnServers> m_svn;
     ClusterPlan m_plan;
@@ -89,23 +89,24 @@ void TestPasswordLeaks::initTestCase()
     QVERIFY(m_scene.session().start() && m_scene.session().startKeyring());
     m_scene.session().join();
     QVERIFY2(m_mariaDb.start(), m_mariaDb.output().constData());
-    QVERIFY(m_mariaDb.execute(
-        {u"CREATE USER das@'127.0.0.1' IDENTIFIED BY "_s + sqlText(LeakScene::kOld.mysql()),
-         u"GRANT ALL PRIVILEGES ON *.* TO das@'127.0.0.1'"_s}));
-    m_svn.emplace(LeakScene::kOld.svn());
+    QVERIFY(m_mariaDb.execute({u"CREATE USER das@'127.0.0.1' IDENTIFIED BY "_s +
+                                   sqlText(PasswordLeakChecker::kOldPasswords.mysql()),
+                               u"GRANT ALL PRIVILEGES ON *.* TO das@'127.0.0.1'"_s}));
+    m_svn.emplace(PasswordLeakChecker::kOldPasswords.svn());
     QVERIFY2(m_svn->start(), m_svn->output().constData());
     run({u"sample"_s, u"--out"_s, path(u"sample"_s)});
     m_plan = test::samplePlanWithHomes(path(u"cluster"_s));
     m_plan.source = path(u"sample/"_s) + QDir(path(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
-    QVERIFY_OK(writeFile(plan(), planToJson(m_plan), kPublicFile));
-    keepInRing(u"mysql://root@192.0.2.53:3306"_s, LeakScene::kOld.mysql());
-    keepInRing(u"svn das http://svn.example.com/svn/das300rc_repo"_s, LeakScene::kOld.svn());
+    QVERIFY_OK(writeFile(plan(), planToJson(m_plan), kPublicFileMode));
+    keepInRing(u"mysql://root@192.0.2.53:3306"_s, PasswordLeakChecker::kOldPasswords.mysql());
+    keepInRing(u"svn das http://svn.example.com/svn/das300rc_repo"_s,
+               PasswordLeakChecker::kOldPasswords.svn());
 
     ClusterPlan reached = m_plan;
     m_mariaDb.use(reached, u"das"_s);
     reached.deploymentSync.url = m_svn->svn(u"repo/das"_s);
     reached.deploymentSync.user = u"writer"_s;
-    QVERIFY_OK(writeFile(servers(), planToJson(reached), kPublicFile));
+    QVERIFY_OK(writeFile(servers(), planToJson(reached), kPublicFileMode));
 }
 
 void TestPasswordLeaks::keepInRing(const QString &key, const QString &password)
@@ -134,7 +135,7 @@ void TestPasswordLeaks::rollout_leaks_no_password()
     const QString programs = m_scene.inputPath(u"programs"_s);
     QVERIFY(QDir().mkpath(programs));
     const QString ansible = programs + u"/ansible-playbook"_s;
-    QVERIFY_OK(writeFile(ansible, "#!/bin/sh\nexit 4\n", kPublicFile));
+    QVERIFY_OK(writeFile(ansible, "#!/bin/sh\nexit 4\n", kPublicFileMode));
     QVERIFY(QFile::setPermissions(ansible, QFile::ReadOwner | QFile::ExeOwner));
     const TracedRun refused = run({u"rollout"_s, plan()}, File);
     QVERIFY2(refused.exitCode == 1 || refused.exitCode == 3, refused.err.constData());
@@ -146,7 +147,7 @@ void TestPasswordLeaks::probe_leaks_no_password()
     const TracedRun passed = run(good, File);
     QVERIFY2(passed.out.contains("passed"), passed.err.constData());
     run(good + QStringList{u"--json"_s}, Environment);
-    const TracedRun wrong = run(good, File, LeakScene::kNew);
+    const TracedRun wrong = run(good, File, PasswordLeakChecker::kNewPasswords);
     QCOMPARE(wrong.exitCode, 1);
     QVERIFY2(wrong.out.contains("failed"), wrong.out.constData());
     // Nobody listens there.
@@ -154,7 +155,7 @@ void TestPasswordLeaks::probe_leaks_no_password()
     unreachable.connection().host = u"127.0.0.1"_s;
     unreachable.connection().port = 1;
     unreachable.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
-    QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(unreachable), kPublicFile));
+    QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(unreachable), kPublicFileMode));
     QCOMPARE(run({u"probe"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"mysql,svn"_s}, Environment)
                  .exitCode,
              1);
@@ -165,7 +166,9 @@ void TestPasswordLeaks::databases_verb_leaks_no_password()
     QCOMPARE(run({u"databases"_s, servers()}).exitCode, 0);
     const TracedRun created = run({u"databases"_s, servers(), u"--create"_s}, File);
     QVERIFY2(created.exitCode == 0, created.err.constData());
-    QCOMPARE(run({u"databases"_s, servers(), u"--create"_s}, Environment, LeakScene::kNew).exitCode,
+    QCOMPARE(run({u"databases"_s, servers(), u"--create"_s}, Environment,
+                 PasswordLeakChecker::kNewPasswords)
+                 .exitCode,
              3);
     QCOMPARE(run({u"databases"_s, path(u"nobody.dasplan"_s), u"--create"_s}, File).exitCode, 3);
 }
@@ -199,17 +202,20 @@ void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password()
 
 void TestPasswordLeaks::password_change_and_restore_leak_no_password()
 {
-    QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kOld).exitCode, 0);
-    QCOMPARE(run({u"diff"_s, plan()}, File, LeakScene::kNew).exitCode, 1);
-    QCOMPARE(run({u"apply"_s, plan()}, Environment, LeakScene::kNew).exitCode, 0);
+    QCOMPARE(run({u"apply"_s, plan()}, File, PasswordLeakChecker::kOldPasswords).exitCode, 0);
+    QCOMPARE(run({u"diff"_s, plan()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
+    QCOMPARE(run({u"apply"_s, plan()}, Environment, PasswordLeakChecker::kNewPasswords).exitCode,
+             0);
     // Somebody edits a line beside the password.
     const QString home = m_plan.nodes.first().home;
     const QString edited = home + u"/repository/conf/datasources/master-datasources.xml"_s;
     const QByteArray bytes = *readFile(edited);
     QVERIFY_OK(writeFile(edited, QByteArray(bytes).replace("<password>", "<!-- --><password>x"),
-                         kPrivateFile));
-    QCOMPARE(run({u"diff"_s, plan(), u"--sides"_s}, File, LeakScene::kNew).exitCode, 1);
-    QCOMPARE(run({u"diff"_s, plan()}, File, LeakScene::kNew).exitCode, 1);
+                         kPrivateFileMode));
+    QCOMPARE(
+        run({u"diff"_s, plan(), u"--sides"_s}, File, PasswordLeakChecker::kNewPasswords).exitCode,
+        1);
+    QCOMPARE(run({u"diff"_s, plan()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
     QCOMPARE(run({u"restore"_s, home}).exitCode, 1);
     QCOMPARE(run({u"restore"_s, home, u"--force"_s}).exitCode, 0);
 }
@@ -229,7 +235,7 @@ void TestPasswordLeaks::importing_homes_leaks_no_password()
 void TestPasswordLeaks::importing_snapshots_leaks_no_password()
 {
     const QString script = path(u"snapshot.sh"_s);
-    QVERIFY_OK(writeFile(script, run({u"snapshot-script"_s}).out, kPublicFile));
+    QVERIFY_OK(writeFile(script, run({u"snapshot-script"_s}).out, kPublicFileMode));
     QStringList snapshots;
     for (const NodePlan &node : m_plan.nodes) {
         snapshots.append(path(node.id + u".snapshot"_s));
@@ -241,21 +247,24 @@ void TestPasswordLeaks::importing_snapshots_leaks_no_password()
     }
     const QString found = path(u"afar.dasplan"_s);
     QCOMPARE(run(QStringList{u"import"_s, u"--out"_s, found} + snapshots).exitCode, 0);
-    run({u"diff"_s, found}, File, LeakScene::kNew);
+    run({u"diff"_s, found}, File, PasswordLeakChecker::kNewPasswords);
 }
 
 void TestPasswordLeaks::failed_write_leaks_no_password()
 {
-    QVERIFY_OK(writeFile(path(u"inTheWay"_s), "x", kPublicFile));
+    QVERIFY_OK(writeFile(path(u"inTheWay"_s), "x", kPublicFileMode));
     QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"inTheWay/x"_s)}, File).exitCode, 3);
-    QCOMPARE(
-        run({u"apply"_s, plan()}, File, LeakScene::kNew, u"rename:error=EIO:when=4"_s).exitCode, 3);
-#if !DAS_HAS_SANITIZER // which writes by itself, and ends the program where it cannot
-    QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kOld, u"write:error=ENOSPC:when=9..12"_s)
+    QCOMPARE(run({u"apply"_s, plan()}, File, PasswordLeakChecker::kNewPasswords,
+                 u"rename:error=EIO:when=4"_s)
                  .exitCode,
              3);
-    QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"disk"_s)}, File, LeakScene::kOld,
-                 u"write:error=ENOSPC:when=2..5"_s)
+#if !DAS_HAS_SANITIZER // which writes by itself, and ends the program where it cannot
+    QCOMPARE(run({u"apply"_s, plan()}, File, PasswordLeakChecker::kOldPasswords,
+                 u"write:error=ENOSPC:when=9..12"_s)
+                 .exitCode,
+             3);
+    QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"disk"_s)}, File,
+                 PasswordLeakChecker::kOldPasswords, u"write:error=ENOSPC:when=2..5"_s)
                  .exitCode,
              3);
 #endif
@@ -276,7 +285,7 @@ void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
     QFETCH(QString, signal);
     QFETCH(int, when);
     const QString inject = u"rename:signal=%1:when=%2"_s.arg(signal).arg(when);
-    run({u"apply"_s, plan()}, File, LeakScene::kOld, inject);
+    run({u"apply"_s, plan()}, File, PasswordLeakChecker::kOldPasswords, inject);
     cleanup();
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
@@ -286,26 +295,35 @@ void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
         QVERIFY(
             !QDirIterator(home, {u"*.das-setup-new"_s}, QDir::Files, QDirIterator::Subdirectories)
                  .hasNext());
-    run({u"bundle"_s, plan(), u"--out"_s, path(u"killed"_s)}, File, LeakScene::kNew, inject);
+    run({u"bundle"_s, plan(), u"--out"_s, path(u"killed"_s)}, File,
+        PasswordLeakChecker::kNewPasswords, inject);
 }
 
 void TestPasswordLeaks::refused_passwords_are_not_leaked()
 {
     for (const QString &unfit : {u"${"_s, u"\u0001"_s}) {
-        const QString file = m_scene.inputPath(LeakScene::kUnwritable.name);
-        const QJsonObject secrets{{u"mysql.password"_s, LeakScene::kUnwritable.mysql() + unfit},
-                                  {u"svn.password"_s, LeakScene::kUnwritable.svn() + unfit}};
-        QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFile));
-        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 3);
-        QCOMPARE(run({u"diff"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 2);
+        const QString file = m_scene.inputPath(PasswordLeakChecker::kUnencodablePasswords.name);
+        const QJsonObject secrets{
+            {u"mysql.password"_s, PasswordLeakChecker::kUnencodablePasswords.mysql() + unfit},
+            {u"svn.password"_s, PasswordLeakChecker::kUnencodablePasswords.svn() + unfit}};
+        QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFileMode));
         QCOMPARE(
-            run({u"bundle"_s, plan(), u"--out"_s, path(u"unfit"_s)}, File, LeakScene::kUnwritable)
-                .exitCode,
+            run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
+            3);
+        QCOMPARE(
+            run({u"diff"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode, 2);
+        QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"unfit"_s)}, File,
+                     PasswordLeakChecker::kUnencodablePasswords)
+                     .exitCode,
+                 2);
+        QVERIFY(QFile::setPermissions(file, kPublicFileMode));
+        QCOMPARE(
+            run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
             2);
-        QVERIFY(QFile::setPermissions(file, kPublicFile));
-        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 2);
-        QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson().chopped(9), kPrivateFile));
-        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 2);
+        QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson().chopped(9), kPrivateFileMode));
+        QCOMPARE(
+            run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
+            2);
     }
 }
 
@@ -313,7 +331,7 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
 void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 {
     const ClusterPlan broken = test::samplePlanWithHomes(m_scene.inputPath(u"broken"_s));
-    const QByteArray secret = LeakScene::kOld.mysqlMarker;
+    const QByteArray secret = PasswordLeakChecker::kOldPasswords.mysqlMarker;
     const QStringList names{u"carbon.xml"_s, u"datasources/master-datasources.xml"_s,
                             u"datasources/metrics-datasources.xml"_s};
     for (const QByteArray &text : {"<password>" + secret + "<</password>",
@@ -322,7 +340,8 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
         for (qsizetype i = 0; i < names.size(); ++i) {
             const QString file = broken.nodes[i].home + u"/repository/conf/"_s + names[i];
             QByteArray bytes = *readFile(file);
-            QVERIFY_OK(writeFile(file, bytes.insert(bytes.lastIndexOf("</"), text), kPublicFile));
+            QVERIFY_OK(
+                writeFile(file, bytes.insert(bytes.lastIndexOf("</"), text), kPublicFileMode));
         }
         const QString file = test::samplePlanFile(m_scene.inputPath(u"broken"_s));
         run({u"diff"_s, file}, File);
@@ -337,7 +356,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
     for (const QByteArray &text : {"\"password\": \"" + secret + "\",",
                                    "\"port\": \"" + secret + "\",", "\"port\": " + secret + ","}) {
         QByteArray json = planToJson(m_plan);
-        QVERIFY_OK(writeFile(plan, json.replace("\"port\": 3306,", text), kPublicFile));
+        QVERIFY_OK(writeFile(plan, json.replace("\"port\": 3306,", text), kPublicFileMode));
         run({u"check"_s, plan});
         run({u"apply"_s, plan}, File);
     }
@@ -352,7 +371,8 @@ void TestPasswordLeaks::every_verb_was_tested_for_leaks()
     QVERIFY(!help.isEmpty());
     static const QRegularExpression verb(u"^  (\\S+)"_s, QRegularExpression::MultilineOption);
     for (const QRegularExpressionMatch &match : verb.globalMatch(help))
-        QVERIFY2(m_scene.verbs().contains(match.captured(1)), qPrintable(match.captured(1)));
+        QVERIFY2(m_scene.testedCommands().contains(match.captured(1)),
+                 qPrintable(match.captured(1)));
 }
 
 } // namespace das

@@ -25,7 +25,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::CliRun;
-using test::runVerb;
+using test::runCliCommand;
 
 namespace {
 
@@ -64,9 +64,9 @@ private slots:
         QVERIFY2(m_zooKeeper.start({1, m_zooKeeperPort, {}, 0}), m_zooKeeper.output().constData());
         QVERIFY(test::writeZnode(m_zooKeeperPort,
                                  u"/hbase/rs/hbase,%1,1450000000000"_s.arg(m_regionServer.port()),
-                                 test::regionServerData("1.2.6")));
+                                 test::regionServerZnodeData("1.2.6")));
         QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/meta-region-server"_s,
-                                 test::masterData("hbase", m_regionServer.port())));
+                                 test::masterZnodeData("hbase", m_regionServer.port())));
         m_svn.emplace(kSvnPassword);
         QVERIFY2(m_svn->start(), m_svn->output().constData());
         qputenv("HOME", QFile::encodeName(m_svn->home()));
@@ -86,7 +86,7 @@ private slots:
         if (!m_isRunning)
             return;
         QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
-                                 test::masterData("hbase", m_master.port())));
+                                 test::masterZnodeData("hbase", m_master.port())));
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         m_mariaDb.use(m_plan, u"das"_s);
         m_plan.connection().urlOptions = u"useSSL=false"_s;
@@ -156,7 +156,7 @@ private slots:
             makeUserWithoutRights();
         else if (broken == u"hbase-master"_s)
             QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
-                                     test::masterData("hbase", test::freePort())));
+                                     test::masterZnodeData("hbase", test::freePort())));
         else if (broken == u"hdfs-port"_s)
             m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(test::freePort());
         else if (broken == u"hdfs-standby"_s)
@@ -243,16 +243,16 @@ private:
     CliRun probe(const QStringList &options)
     {
         const QString file = m_folder.filePath(u"cluster.dasplan"_s);
-        if (!writeFile(file, planToJson(m_plan), kPublicFile))
+        if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             return {};
-        return runVerb(QStringList{u"probe"_s, file} + options);
+        return runCliCommand(QStringList{u"probe"_s, file} + options);
     }
     CliRun databases(const QStringList &options)
     {
         const QString file = m_folder.filePath(u"cluster.dasplan"_s);
-        if (!writeFile(file, planToJson(m_plan), kPublicFile))
+        if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             return {};
-        return runVerb(QStringList{u"databases"_s, file} + options);
+        return runCliCommand(QStringList{u"databases"_s, file} + options);
     }
     /// One who may use the databases that are there, but not create the one that is missing.
     void makeUserWithoutRights()
@@ -274,8 +274,8 @@ private:
     test::ZooKeeperServer m_zooKeeper;
     std::optional<test::SvnServers> m_svn;
     test::FakeNameNode m_nameNode{{}};
-    test::FaultServer m_master{test::Fault::None, test::hbaseAnswer()};
-    test::FaultServer m_regionServer{test::Fault::None, test::hbaseAnswer()};
+    test::FaultServer m_master{test::Fault::None, test::hbaseRpcResponse()};
+    test::FaultServer m_regionServer{test::Fault::None, test::hbaseRpcResponse()};
     QTemporaryDir m_folder;
     ClusterPlan m_plan;
     int m_zooKeeperPort = 0;

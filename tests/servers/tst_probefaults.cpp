@@ -155,7 +155,7 @@ private slots:
         ProbeRunner runner;
         QFuture<ProbeReport> future =
             runner.start(probeTasks(inputFor(server.port(), u"svn"_s), {probe}).first(), 60s);
-        QTRY_VERIFY(server.accepted() > 0);
+        QTRY_VERIFY(server.acceptedConnectionCount() > 0);
         QElapsedTimer clock;
         clock.start();
         future.cancel();

@@ -27,7 +27,7 @@ namespace das {
 class TestRemoteImport : public QObject {
     Q_OBJECT
 
-    test::OwnNetwork m_network;
+    test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     std::list<test::StandInServer> m_servers;
 
@@ -39,7 +39,7 @@ class TestRemoteImport : public QObject {
 
     test::CliRun import(const QStringList &options) const
     {
-        return test::runVerb(
+        return test::runCliCommand(
             QStringList{u"import"_s, u"--out"_s, m_cluster.path(u"found.dasplan"_s)} + options);
     }
 
@@ -57,11 +57,11 @@ class TestRemoteImport : public QObject {
     void forgetHosts() const
     {
         QFile::remove(m_cluster.path(u"known"_s));
-        m_cluster.put(u"user/.ssh/config"_s,
-                      "IdentityFile " + m_cluster.path(u"key"_s).toUtf8() + '\n' +
-                          readFile(m_cluster.path(u"ssh_config"_s))
-                              .value()
-                              .replace("StrictHostKeyChecking accept-new\n", ""));
+        m_cluster.createFile(u"user/.ssh/config"_s,
+                             "IdentityFile " + m_cluster.path(u"key"_s).toUtf8() + '\n' +
+                                 readFile(m_cluster.path(u"ssh_config"_s))
+                                     .value()
+                                     .replace("StrictHostKeyChecking accept-new\n", ""));
     }
 
 private slots:
@@ -77,9 +77,10 @@ private slots:
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s});
         m_cluster.plan.pattern = Pattern::Custom;
         m_cluster.plan.nodes.last().roles |= Role::Indexer | Role::Dashboard;
-        m_cluster.put(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
         qputenv("XDG_CACHE_HOME", m_cluster.path(u"cache"_s).toUtf8());
-        const test::CliRun run = test::runVerb({u"apply"_s, m_cluster.path(u"cluster.dasplan"_s)});
+        const test::CliRun run =
+            test::runCliCommand({u"apply"_s, m_cluster.path(u"cluster.dasplan"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
@@ -92,7 +93,7 @@ private slots:
             m_servers.emplace_back(node.home, -1, options);
         }
         m_cluster.snapshotHomes();
-        m_cluster.writeSettingsWithAddresses();
+        m_cluster.writeAnsibleAndSshSettings();
         forgetHosts();
         QVERIFY(m_network.setHome(m_cluster.path(u"user"_s)));
     }
@@ -126,7 +127,8 @@ private slots:
         for (const test::TreeEntry &snapshot : snapshots)
             QVERIFY(!snapshot.content.contains("Passw0rd"));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
-        const test::CliRun diff = test::runVerb({u"diff"_s, m_cluster.path(u"found.dasplan"_s)});
+        const test::CliRun diff =
+            test::runCliCommand({u"diff"_s, m_cluster.path(u"found.dasplan"_s)});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 

@@ -30,7 +30,7 @@ namespace das {
 class TestRollout : public QObject {
     Q_OBJECT
 
-    test::OwnNetwork m_network;
+    test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     test::MariaDbServer m_mysql;
     QTemporaryDir m_temporary;
@@ -40,9 +40,9 @@ class TestRollout : public QObject {
         const auto restore =
             qScopeGuard([before = qgetenv("TMPDIR")] { qputenv("TMPDIR", before); });
         qputenv("TMPDIR", m_temporary.path().toUtf8());
-        return test::runVerb(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                         u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
-                             more);
+        return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                               u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
+                                   more);
     }
 
     /// Neither in what is said, nor in files that were left.
@@ -75,11 +75,11 @@ private slots:
             QVERIFY(node.id == u"receiver2"_s || QDir(node.home).removeRecursively());
         m_cluster.plan.nodes.last().home = m_cluster.path(u"homes/new/dashboard"_s);
         // What a run left that was killed.
-        m_cluster.put(u"homes/receiver1.das-setup-new/bin/version.txt"_s, {});
-        m_cluster.put(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
+        m_cluster.createFile(u"homes/receiver1.das-setup-new/bin/version.txt"_s, {});
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
         m_cluster.snapshotHomes();
         m_cluster.enableHostChecks();
-        m_cluster.writeSettingsWithAddresses();
+        m_cluster.writeAnsibleAndSshSettings();
         qputenv(kDatabasePasswordVariable, "mysql-{{ &<\"'\\ -Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-$x €{% -Passw0rd");
     }
@@ -95,11 +95,11 @@ private slots:
         QVERIFY2(refused.out.contains("Connection refused"), refused.out.constData());
         QVERIFY2(refused.out.contains("reached     receiver1"), refused.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
         verifyNothingIsLeft(refused);
         test::SshServer &again = *std::next(m_cluster.servers.begin());
         QVERIFY2(again.start(m_cluster.path(u"key.pub"_s)), again.output().constData());
-        m_cluster.writeSettingsWithAddresses();
+        m_cluster.writeAnsibleAndSshSettings();
     }
 
     /// The server does not know the account yet.
@@ -110,7 +110,7 @@ private slots:
         QVERIFY2(refused.out.contains("failed      receiver1  "), refused.out.constData());
         QVERIFY2(refused.out.contains("Access denied for das"), refused.out.constData());
         QVERIFY2(refused.out.contains("configured  dashboard"), refused.out.constData());
-        QCOMPARE(m_cluster.java.starts(), QStringList());
+        QCOMPARE(m_cluster.java.startedServerFolders(), QStringList());
         verifyNothingIsLeft(refused);
         QVERIFY(m_mysql.execute({u"CREATE USER 'das'@'127.0.0.1' IDENTIFIED BY "
                                  "'mysql-{{ &<\"\\'\\\\ -Passw0rd'"_s,
@@ -135,7 +135,7 @@ private slots:
         const QDir left(m_temporary.path()); // it holds the passwords
         QVERIFY2(!left.isEmpty(), out.constData());
         QTRY_VERIFY_WITH_TIMEOUT(left.isEmpty(), 120'000);
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
 
     /// The program may be killed before Ansible has read the plugin.
@@ -148,7 +148,7 @@ private slots:
                              "- hosts: localhost\n  gather_facts: false\n  tasks:\n"
                              "    - command: touch " +
                                  trace.toUtf8() + '\n',
-                             kPrivateFile));
+                             kPrivateFileMode));
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
         environment.insert(u"ANSIBLE_CALLBACK_PLUGINS"_s,
@@ -180,7 +180,7 @@ private slots:
         QVERIFY(std::ranges::none_of(end->nodes, &NodeProgress::isUnderWay));
         QCOMPARE(end->nodes.first().step, RolloutStep::Started);
         QCOMPARE(end->nodes.last().step, RolloutStep::Configured);
-        QCOMPARE(m_cluster.java.running(), 1);
+        QCOMPARE(m_cluster.java.runningServerCount(), 1);
     }
 
     void server_in_its_own_cluster_does_not_count_as_joined()
@@ -193,11 +193,11 @@ private slots:
             QVERIFY2(
                 alone.out.contains("failed      receiver2  It runs, but is not in one cluster"),
                 alone.out.constData());
-            QCOMPARE(m_cluster.java.running(), 2);
+            QCOMPARE(m_cluster.java.runningServerCount(), 2);
         }
         m_cluster.java.setFault(u"alone"_s, {});
         QCOMPARE(::kill(test::StandInJava::serverProcessId(home), SIGTERM), 0);
-        QTRY_COMPARE(m_cluster.java.running(), 1);
+        QTRY_COMPARE(m_cluster.java.runningServerCount(), 1);
     }
 
     void failed_start_reports_the_reason()
@@ -210,7 +210,7 @@ private slots:
                  failed.out.constData());
         QVERIFY2(failed.out.contains("failed      analyzer1  A port"), failed.out.constData());
         QVERIFY2(failed.out.contains("configured  dashboard"), failed.out.constData());
-        QCOMPARE(m_cluster.java.running(), 2);
+        QCOMPARE(m_cluster.java.runningServerCount(), 2);
         verifyNothingIsLeft(failed);
         m_cluster.java.setFault(u"port-taken"_s, {});
     }
@@ -220,7 +220,7 @@ private slots:
         const test::CliRun done = run();
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
         QCOMPARE(done.out.count("joined  "), m_cluster.plan.nodes.size());
-        QCOMPARE(m_cluster.java.running(), m_cluster.plan.nodes.size());
+        QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
         const NodePlan &first = m_cluster.plan.nodes.first();
         const auto changes = computeChanges(*profileById(m_cluster.plan.product), m_cluster.plan,
                                             first, secretsFromEnvironment(), *samplePack());
@@ -233,8 +233,9 @@ private slots:
                  m_cluster.plan.nodes.size() + 2); // users and registry
         QCOMPARE(m_mysql.rows(made + u"'METRIC_GAUGE'"_s).value(0).value(0).toInt(), 1);
         // Those that failed were started twice.
-        QCOMPARE(m_cluster.java.starts().size(), m_cluster.plan.nodes.size() + 2);
-        QCOMPARE(m_cluster.java.starts().last(), m_cluster.plan.node(u"dashboard"_s)->home);
+        QCOMPARE(m_cluster.java.startedServerFolders().size(), m_cluster.plan.nodes.size() + 2);
+        QCOMPARE(m_cluster.java.startedServerFolders().last(),
+                 m_cluster.plan.node(u"dashboard"_s)->home);
         verifyNothingIsLeft(done);
     }
 
@@ -242,7 +243,7 @@ private slots:
     {
         const test::CliRun unasked = run({u"--back"_s});
         QCOMPARE(unasked.exitCode, int(ExitUsage));
-        QCOMPARE(m_cluster.java.running(), m_cluster.plan.nodes.size());
+        QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
         const test::CliRun back = run({u"--back"_s, u"--yes"_s});
         QVERIFY2(back.exitCode == ExitDone, (back.out + back.err).constData());
         QCOMPARE(back.out.count("restored  "), m_cluster.plan.nodes.size());
@@ -256,7 +257,7 @@ private slots:
                  back.out.constData());
         QVERIFY(home.dir().exists(kept.first() + u"/repository/logs/wso2carbon.log"_s));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
-        QCOMPARE(m_cluster.java.running(), 0);
+        QCOMPARE(m_cluster.java.runningServerCount(), 0);
         verifyNothingIsLeft(back);
     }
 };

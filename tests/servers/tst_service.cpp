@@ -31,14 +31,14 @@ const QString kHome = u"/srv/100% \"das\" $HOME \\it's"_s;
 class TestService : public QObject {
     Q_OBJECT
 
-    test::OwnSystemd m_machine;
+    test::SystemdContainer m_machine;
     NodePlan m_node;
 
     void put(const QString &path, const QByteArray &bytes) const
     {
         const QString file = m_machine.path(path);
         QDir().mkpath(QFileInfo(file).path());
-        if (!writeFile(file, bytes, kPublicFile | QFile::ExeOwner | QFile::ExeOther))
+        if (!writeFile(file, bytes, kPublicFileMode | QFile::ExeOwner | QFile::ExeOther))
             qFatal("cannot write %s", qPrintable(file));
     }
 
@@ -96,7 +96,7 @@ private slots:
                  0);
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
-        put(u"/srv/service.sh"_s, serviceScript(*profileById(kSamplePackProduct), m_node, false));
+        put(u"/srv/service.sh"_s, serviceScript(*profileById(kSamplePackProductId), m_node, false));
         QVERIFY2(m_machine.boot(), qPrintable(m_machine.path(u"/../console"_s)));
     }
 

@@ -209,7 +209,8 @@ private slots:
         QTest::newRow("issuer unknown")
             << SvnServers::Unknown << u"this computer does not trust its issuer"_s;
         QTest::newRow("expired") << SvnServers::Expired << u"it has expired"_s;
-        QTest::newRow("another host") << SvnServers::OtherHost << u"issued for another host name"_s;
+        QTest::newRow("another host")
+            << SvnServers::WrongHostName << u"issued for another host name"_s;
     }
     void untrusted_certificate_is_shown_and_gets_no_password()
     {
@@ -342,7 +343,7 @@ private slots:
         QFETCH(const QString, scheme);
         QFETCH(const int, bytes);
         QFETCH(const bool, closes);
-        const test::CutProxy proxy(m_servers->portOf(scheme), bytes, closes);
+        const test::TruncatingProxy proxy(m_servers->portOf(scheme), bytes, closes);
         const QString url = u"%1://svn.test:%2/%3repo/das"_s.arg(scheme)
                                 .arg(proxy.port())
                                 .arg(scheme == "svn"_L1 ? QString() : u"svn/"_s);
@@ -360,7 +361,7 @@ private slots:
 
     void cancelled_run_ends_promptly()
     {
-        const test::CutProxy proxy(m_servers->portOf(u"http"_s), 1500, false);
+        const test::TruncatingProxy proxy(m_servers->portOf(u"http"_s), 1500, false);
         const ProbeTask task = taskFor(u"http://svn.test:%1/svn/repo/das"_s.arg(proxy.port()));
         QElapsedTimer clock;
         clock.start();

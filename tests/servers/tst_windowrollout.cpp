@@ -46,7 +46,7 @@ constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 60000};
 class TestWindowRollout : public QObject {
     Q_OBJECT
 
-    test::OwnNetwork m_network;
+    test::NetworkSandbox m_network;
     test::StandInJava m_java;
     test::MariaDbServer m_mysql{3306};
     std::array<QTcpServer, kServicePorts.size()> m_services;
@@ -55,14 +55,14 @@ class TestWindowRollout : public QObject {
     test::Tree m_before;
     std::unique_ptr<test::KeyboardUser> m_typist;
     std::unique_ptr<Dialogs> m_dialogs;
-    test::ClusterNotes m_notes;
+    test::WizardInputValues m_notes;
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
-    test::WizardDriver &driver() { return m_typist->person().driver(); }
+    test::WizardDriver &driver() { return m_typist->simulatedUser().driver(); }
     QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
     {
-        m_typist->person().press(key, modifiers);
+        m_typist->simulatedUser().press(key, modifiers);
     }
 
     /// All that is in /opt of the computers, but for what a server writes for itself.
@@ -90,7 +90,7 @@ class TestWindowRollout : public QObject {
             const QString pack = home + u'/' + packs.product;
             QVERIFY(QDir().mkpath(QFileInfo(pack).path()));
             QVERIFY(QDir().rename(packs.node(node.id)->home, pack));
-            QVERIFY(test::OwnNetwork::addAddress(node.ip.toLatin1()));
+            QVERIFY(test::NetworkSandbox::addAddress(node.ip.toLatin1()));
             test::SshServer &computer = m_computers.emplace_back();
             QVERIFY2(computer.start(key + u".pub"_s, {node.ip, home, m_java.home()}),
                      computer.output().constData());
@@ -103,7 +103,7 @@ class TestWindowRollout : public QObject {
 
     void startServices()
     {
-        QVERIFY(test::OwnNetwork::addAddress(m_notes.databaseHost.toLatin1()));
+        QVERIFY(test::NetworkSandbox::addAddress(m_notes.databaseHost.toLatin1()));
         for (std::size_t i = 0; i < kServicePorts.size(); ++i)
             QVERIFY(m_services[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
         QVERIFY2(m_mysql.start({u"--bind-address=0.0.0.0"_s}), m_mysql.output().constData());
@@ -154,7 +154,7 @@ private slots:
     {
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s, kRollingOut);
-        QCOMPARE(m_java.running(), 7);
+        QCOMPARE(m_java.runningServerCount(), 7);
         QVERIFY2(m_typist->enteredValueCount() <= kMaxTyped,
                  qPrintable(QString::number(m_typist->enteredValueCount())));
     }
@@ -178,7 +178,7 @@ private slots:
         QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
         QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kRollingOut);
-        QCOMPARE(m_java.running(), 0);
+        QCOMPARE(m_java.runningServerCount(), 0);
         QCOMPARE(test::firstDifference(homes(), m_before), QString());
     }
 };

@@ -203,7 +203,7 @@ private slots:
         ProbeRunner runner;
         QFuture<ProbeReport> future =
             runner.start(tasksFor({u"127.0.0.1"_s}, server.port()).first(), 60s);
-        QTRY_COMPARE(server.accepted(), 1);
+        QTRY_COMPARE(server.acceptedConnectionCount(), 1);
         QElapsedTimer clock;
         clock.start();
         future.cancel();

@@ -7,7 +7,7 @@
 
 namespace das::test {
 
-CliRun runVerb(const QStringList &arguments)
+CliRun runCliCommand(const QStringList &arguments)
 {
     std::istringstream in;
     std::ostringstream out;

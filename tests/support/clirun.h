@@ -13,6 +13,6 @@ struct CliRun {
 };
 
 /// Runs `das-setup` in the current process with `arguments` and an empty standard input.
-CliRun runVerb(const QStringList &arguments);
+CliRun runCliCommand(const QStringList &arguments);
 
 } // namespace das::test

@@ -14,7 +14,7 @@ namespace das::test {
 
 namespace {
 
-sockaddr_in loopback(int port)
+sockaddr_in loopbackAddress(int port)
 {
     sockaddr_in address{};
     address.sin_family = AF_INET;
@@ -25,51 +25,51 @@ sockaddr_in loopback(int port)
 
 } // namespace
 
-CutProxy::CutProxy(int serverPort, int byteLimit, bool closesAtLimit)
+TruncatingProxy::TruncatingProxy(int serverPort, int byteLimit, bool closesAtLimit)
     : m_remainingBytes(byteLimit),
       m_closesAtLimit(closesAtLimit)
 {
-    sockaddr_in address = loopback(0);
+    sockaddr_in address = loopbackAddress(0);
     socklen_t size = sizeof address;
-    m_listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (::bind(m_listener, reinterpret_cast<sockaddr *>(&address), size) != 0 ||
-        ::listen(m_listener, 16) != 0 ||
-        ::getsockname(m_listener, reinterpret_cast<sockaddr *>(&address), &size) != 0)
+    m_listeningSocket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (::bind(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), size) != 0 ||
+        ::listen(m_listeningSocket, 16) != 0 ||
+        ::getsockname(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), &size) != 0)
         qFatal("cannot listen on 127.0.0.1");
     m_port = ntohs(address.sin_port);
     m_thread = std::thread([this, serverPort] { serve(serverPort); });
 }
 
-CutProxy::~CutProxy()
+TruncatingProxy::~TruncatingProxy()
 {
     m_isStopping = true;
     m_thread.join();
-    ::close(m_listener);
+    ::close(m_listeningSocket);
 }
 
-void CutProxy::serve(int serverPort)
+void TruncatingProxy::serve(int serverPort)
 {
-    std::vector<std::thread> connections;
+    std::vector<std::thread> connectionThreads;
     while (!m_isStopping) {
-        pollfd pollRequest{m_listener, POLLIN, 0};
+        pollfd pollRequest{m_listeningSocket, POLLIN, 0};
         if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
-        const int client = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
+        const int client = ::accept4(m_listeningSocket, nullptr, nullptr, SOCK_CLOEXEC);
         const int server = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-        const sockaddr_in address = loopback(serverPort);
+        const sockaddr_in address = loopbackAddress(serverPort);
         if (::connect(server, reinterpret_cast<const sockaddr *>(&address), sizeof address) != 0)
             qWarning("the server behind the proxy does not answer");
-        connections.emplace_back([this, client, server] {
+        connectionThreads.emplace_back([this, client, server] {
             forward(client, server);
             ::close(client);
             ::close(server);
         });
     }
-    for (std::thread &connection : connections)
+    for (std::thread &connection : connectionThreads)
         connection.join();
 }
 
-void CutProxy::forward(int client, int server)
+void TruncatingProxy::forward(int client, int server)
 {
     char buffer[4096];
     while (!m_isStopping) {

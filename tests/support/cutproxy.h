@@ -9,12 +9,12 @@ namespace das::test {
 ///
 /// The proxy forwards `byteLimit` bytes from the server, counted over all connections. It then
 /// closes the connections if `closesAtLimit` is true, and otherwise stops responding.
-class CutProxy {
+class TruncatingProxy {
 public:
-    CutProxy(int serverPort, int byteLimit, bool closesAtLimit);
-    ~CutProxy();
-    CutProxy(const CutProxy &) = delete;
-    CutProxy &operator=(const CutProxy &) = delete;
+    TruncatingProxy(int serverPort, int byteLimit, bool closesAtLimit);
+    ~TruncatingProxy();
+    TruncatingProxy(const TruncatingProxy &) = delete;
+    TruncatingProxy &operator=(const TruncatingProxy &) = delete;
 
     int port() const { return m_port; }
 
@@ -24,7 +24,7 @@ private:
 
     std::atomic<int> m_remainingBytes;
     bool m_closesAtLimit;
-    int m_listener = -1;
+    int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;
     std::thread m_thread;

@@ -25,9 +25,9 @@ const QMap<QString, EditVerb> kEditVerbByName{{u"set"_s, EditVerb::Set},
 /// Replaces escapes such as {U+0041}, which test files use for invisible characters.
 QString expandCharacterEscapes(QString text)
 {
-    static const QRegularExpression character(u"\\{U\\+([0-9A-F]+)\\}"_s);
-    for (QRegularExpressionMatch match = character.match(text); match.hasMatch();
-         match = character.match(text))
+    static const QRegularExpression escapePattern(u"\\{U\\+([0-9A-F]+)\\}"_s);
+    for (QRegularExpressionMatch match = escapePattern.match(text); match.hasMatch();
+         match = escapePattern.match(text))
         text.replace(
             match.capturedStart(), match.capturedLength(),
             QString::fromUcs4(std::u32string(1, match.captured(1).toUInt(nullptr, 16)).c_str(), 1));
@@ -35,7 +35,7 @@ QString expandCharacterEscapes(QString text)
 }
 
 /// Builds an EditCase from the headers and sections of one test file.
-struct CaseReader {
+struct EditCaseReader {
     EditCase testCase;
     QString encoding = u"UTF-8"_s;
     bool hasCrlf = false;
@@ -59,14 +59,15 @@ struct CaseReader {
     void parseOperation(const QString &text)
     {
         const QString verb = text.section(u' ', 0, 0);
-        const QString rest = text.section(u' ', 1);
-        const qsizetype equalsOffset = rest.indexOf(" = "_L1);
+        const QString operands = text.section(u' ', 1);
+        const qsizetype equalsOffset = operands.indexOf(" = "_L1);
         EditOp op;
         op.id = u"case"_s;
         op.verb = kEditVerbByName.value(verb);
-        op.location = expandCharacterEscapes(equalsOffset < 0 ? rest : rest.first(equalsOffset));
-        op.value =
-            equalsOffset < 0 ? QString() : expandCharacterEscapes(rest.sliced(equalsOffset + 3));
+        op.location =
+            expandCharacterEscapes(equalsOffset < 0 ? operands : operands.first(equalsOffset));
+        op.value = equalsOffset < 0 ? QString()
+                                    : expandCharacterEscapes(operands.sliced(equalsOffset + 3));
         if (!kEditVerbByName.contains(verb))
             parseError = u"unknown verb "_s + verb;
         testCase.ops.append(op);
@@ -116,22 +117,22 @@ Result<EditCase> readEditCase(const QString &path)
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
         return tl::unexpected(bytes.error());
-    CaseReader reader;
+    EditCaseReader reader;
     QStringList lines = QString::fromUtf8(*bytes).split(u'\n');
     lines.removeLast();
     QString section;
-    QString body;
+    QString sectionText;
     const auto finishSection = [&] {
         if (!section.isEmpty())
-            reader.parseSection(section, body);
+            reader.parseSection(section, sectionText);
     };
     for (const QString &line : std::as_const(lines)) {
         if (line.startsWith("--- "_L1)) {
             finishSection();
             section = line.sliced(4);
-            body.clear();
+            sectionText.clear();
         } else if (!section.isEmpty()) {
-            body += line + u'\n';
+            sectionText += line + u'\n';
         } else {
             reader.parseHeader(line.section(u": "_s, 0, 0), line.section(u": "_s, 1));
         }

@@ -47,8 +47,9 @@ private:
     QString m_installationFolder;
 };
 
-/// The database and Subversion passwords in the simulated installation folders of the class Homes.
-inline const Secrets kHomeSecrets{
+/// The database and Subversion passwords that the configuration files of the simulated installation
+/// folders contain.
+inline const Secrets kInstalledPasswords{
     {kDatabasePasswordName, QStringLiteral("db-secret")},
     {QStringLiteral("connections.metrics.password"), QStringLiteral("db-secret")},
     {kSvnPasswordName, QStringLiteral("svn-secret")}};
@@ -90,7 +91,7 @@ struct Homes {
 
     /// Replaces every match of `pattern` on all nodes. `%n` in `replacement` becomes the node's
     /// number, starting at 1. Aborts if a node's file does not change.
-    void editAll(const QString &path, const QString &pattern, const QString &replacement)
+    void replaceOnAllNodes(const QString &path, const QString &pattern, const QString &replacement)
     {
         for (qsizetype node = 0; node < edited.size(); ++node) {
             const QString text = QString::fromLatin1(bytes(node, path));
@@ -104,7 +105,7 @@ struct Homes {
     }
 
     /// Computes the changes that the plan would make to the current files of `node`.
-    Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kHomeSecrets) const
+    Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kInstalledPasswords) const
     {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
     }
@@ -112,11 +113,11 @@ struct Homes {
     /// Returns the configured files of `node`, keyed by path. The result is cached for all tests.
     QMap<QString, QByteArray> configuredFiles(const NodePlan &node) const
     {
-        static QMap<QString, QMap<QString, QByteArray>> cache;
-        QMap<QString, QByteArray> &files = cache[name + plan.product + u'/' + node.id];
+        static QMap<QString, QMap<QString, QByteArray>> filesByNodeCache;
+        QMap<QString, QByteArray> &files = filesByNodeCache[name + plan.product + u'/' + node.id];
         if (!files.isEmpty())
             return files;
-        const auto changes = computeChanges(*opened.profile, plan, node, kHomeSecrets, pack);
+        const auto changes = computeChanges(*opened.profile, plan, node, kInstalledPasswords, pack);
         if (!changes)
             qFatal("%s", qPrintable(changes.error().text()));
         for (const FileChange &file : changes->files)

@@ -24,8 +24,8 @@ qsizetype byteOffset(const SourceText &source, qsizetype offset)
     return source.withEdits({{{offset, source.text().size()}, {}}})->bytes().size();
 }
 
-bool areOtherBytesUnchanged(const SourceText &source, const SourceText &edited,
-                            QList<TextEdit> edits)
+bool areUneditedBytesUnchanged(const SourceText &source, const SourceText &edited,
+                               QList<TextEdit> edits)
 {
     std::stable_sort(edits.begin(), edits.end(), [](const TextEdit &a, const TextEdit &b) {
         return a.span.begin < b.span.begin;
@@ -33,32 +33,34 @@ bool areOtherBytesUnchanged(const SourceText &source, const SourceText &edited,
     edits.append(TextEdit{{source.text().size(), source.text().size()}, {}});
     const QByteArray before = source.bytes();
     const QByteArray after = edited.bytes();
-    qsizetype position = 0;
-    qsizetype shift = 0; // The number of characters by which earlier edits shifted the text.
+    qsizetype unchangedSpanStart = 0;
+    qsizetype editedTextShift =
+        0; // The number of characters by which earlier edits shifted the text.
     for (const TextEdit &edit : std::as_const(edits)) {
-        const qsizetype begin = byteOffset(source, position);
+        const qsizetype begin = byteOffset(source, unchangedSpanStart);
         const qsizetype size = byteOffset(source, edit.span.begin) - begin;
-        if (before.mid(begin, size) != after.mid(byteOffset(edited, position + shift), size))
+        if (before.mid(begin, size) !=
+            after.mid(byteOffset(edited, unchangedSpanStart + editedTextShift), size))
             return false;
-        position = edit.span.end;
-        shift += edit.replacement.size() - (edit.span.end - edit.span.begin);
+        unchangedSpanStart = edit.span.end;
+        editedTextShift += edit.replacement.size() - (edit.span.end - edit.span.begin);
     }
-    return edited.text().size() == source.text().size() + shift;
+    return edited.text().size() == source.text().size() + editedTextShift;
 }
 
 /// Returns all "key=value" entries of a properties file except the entry that `op` edits.
-QStringList otherProperties(const SourceText &source, const EditOp &op)
+QStringList propertiesExceptTarget(const SourceText &source, const EditOp &op)
 {
     QStringList values;
-    for (const Property &entry : propertiesOf(source)) {
-        if (entry.key != op.location)
-            values += entry.key + u'=' + entry.value;
+    for (const Property &property : propertiesOf(source)) {
+        if (property.key != op.location)
+            values += property.key + u'=' + property.value;
     }
     return values;
 }
 
 /// Returns all names, values and comments of an XML file except the value that `op` sets.
-QStringList otherXmlValues(const SourceText &source, const EditOp &op)
+QStringList xmlValuesExceptTarget(const SourceText &source, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(source);
@@ -76,25 +78,28 @@ QStringList otherXmlValues(const SourceText &source, const EditOp &op)
         if (id != target || !path->attribute.isEmpty())
             values += element.text;
     }
-    for (const XmlCommentOrInstruction &mark : index->commentsAndInstructions())
-        values += source.text().sliced(mark.span.begin, mark.span.end - mark.span.begin).toString();
+    for (const XmlCommentOrInstruction &commentOrInstruction : index->commentsAndInstructions())
+        values += source.text()
+                      .sliced(commentOrInstruction.span.begin,
+                              commentOrInstruction.span.end - commentOrInstruction.span.begin)
+                      .toString();
     return values;
 }
 
 /// Returns all values in the file except the one that `op` edits, so that tests can verify that
 /// they stay unchanged. Returns an empty list if this check does not support the file format or
 /// operation.
-QStringList otherValues(DocumentKind kind, const SourceText &source, const EditOp &op)
+QStringList valuesExceptTarget(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     if (kind == DocumentKind::Properties)
-        return otherProperties(source, op);
+        return propertiesExceptTarget(source, op);
     if (kind == DocumentKind::Xml && op.verb == EditVerb::Set)
-        return otherXmlValues(source, op);
+        return xmlValuesExceptTarget(source, op);
     return {};
 }
 
 /// Refers to an element of an XML file or XML fragment.
-struct Element {
+struct XmlElementRef {
     const XmlIndex &index;
     int id;
 
@@ -102,23 +107,23 @@ struct Element {
 };
 
 /// Returns whether `actual` has the name, attributes, leaf text and children of `expected`.
-bool matchesElement(const Element &actual, const Element &expected)
+bool matchesElement(const XmlElementRef &actual, const XmlElementRef &expected)
 {
     const XmlElement &element = expected.value();
-    const bool isText = element.children.isEmpty() && !element.text.trimmed().isEmpty();
-    const auto hasAttribute = [&actual](const XmlAttribute &item) {
-        const XmlAttribute *found = actual.value().attribute(item.name);
-        return found != nullptr && found->value == item.value;
+    const bool isTextOnlyElement = element.children.isEmpty() && !element.text.trimmed().isEmpty();
+    const auto actualHasAttribute = [&actual](const XmlAttribute &expectedAttribute) {
+        const XmlAttribute *actualAttribute = actual.value().attribute(expectedAttribute.name);
+        return actualAttribute != nullptr && actualAttribute->value == expectedAttribute.value;
     };
-    const auto hasChild = [&](int id) {
+    const auto actualHasChild = [&](int id) {
         return std::ranges::any_of(actual.value().children, [&](int child) {
             return matchesElement({actual.index, child}, {expected.index, id});
         });
     };
     return actual.value().name == element.name &&
-           (!isText || actual.value().text == element.text) &&
-           std::ranges::all_of(element.attributes, hasAttribute) &&
-           std::ranges::all_of(element.children, hasChild);
+           (!isTextOnlyElement || actual.value().text == element.text) &&
+           std::ranges::all_of(element.attributes, actualHasAttribute) &&
+           std::ranges::all_of(element.children, actualHasChild);
 }
 
 /// Returns whether the element that `op` edits contains the XML fragments of `op`.
@@ -129,10 +134,10 @@ bool containsFragments(const SourceText &edited, const EditOp &op)
     const int target = path && index ? index->find(*path).value(0, -1) : -1;
     if (target < 0)
         return false;
-    const bool isSingleElement = op.verb == EditVerb::Ensure;
+    const bool insertsSingleElement = op.verb == EditVerb::Ensure;
     const QList<int> elements =
-        isSingleElement ? QList<int>{target} : index->element(target).children;
-    const QStringList fragments = isSingleElement ? QStringList{op.value} : op.items;
+        insertsSingleElement ? QList<int>{target} : index->element(target).children;
+    const QStringList fragments = insertsSingleElement ? QStringList{op.value} : op.items;
     return std::ranges::equal(elements, fragments, [&](int element, const QString &fragment) {
         const Result<XmlFile> expected = parseFragment(fragment, edited.file());
         return expected && matchesElement({*index, element}, {expected->index, 0});
@@ -147,8 +152,8 @@ bool canReadValueBack(DocumentKind kind, const SourceText &edited, const EditOp 
 
 bool isIdempotent(DocumentKind kind, const SourceText &edited, const EditOp &op)
 {
-    const Result<QList<TextEdit>> repeatedEdits = planEdit(kind, edited, op);
-    return repeatedEdits && repeatedEdits->isEmpty();
+    const Result<QList<TextEdit>> secondPassEdits = planEdit(kind, edited, op);
+    return secondPassEdits && secondPassEdits->isEmpty();
 }
 
 /// Returns whether the XML index of the edited text equals the index of a freshly parsed copy.
@@ -175,7 +180,7 @@ QString violatedInvariant(DocumentKind kind, const SourceText &source, const Sou
         return u"what was set is not read back"_s;
     if (!isIdempotent(kind, edited, op))
         return u"a second time changes again"_s;
-    if (otherValues(kind, source, op) != otherValues(kind, edited, op))
+    if (valuesExceptTarget(kind, source, op) != valuesExceptTarget(kind, edited, op))
         return u"another value is changed"_s;
     return {};
 }
@@ -190,12 +195,12 @@ CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditO
     const Result<SourceText> edited = source.withEdits(*edits);
     if (!edited)
         return {edited, u"what is planned cannot be made: "_s + edited.error().message};
-    if (!areOtherBytesUnchanged(source, *edited, *edits))
+    if (!areUneditedBytesUnchanged(source, *edited, *edits))
         return {edited, u"bytes outside of the planned spans are changed"_s};
     return {edited, violatedInvariant(kind, source, *edited, op)};
 }
 
-XmlPath pathTo(const XmlIndex &index, int id)
+XmlPath xmlPathToElement(const XmlIndex &index, int id)
 {
     const auto canBeQuoted = [](const QString &value) {
         return !value.contains(u'\'') || !value.contains(u'"');
@@ -210,19 +215,21 @@ XmlPath pathTo(const XmlIndex &index, int id)
                     {XmlPredicate::Subject::Attribute, attribute.name, attribute.value});
         }
         for (const int child : element.children) {
-            const XmlElement &name = index.element(child);
-            if (child != id && name.children.isEmpty() && canBeQuoted(name.text))
-                step.predicates.append({XmlPredicate::Subject::Child, name.name, name.text});
+            const XmlElement &childElement = index.element(child);
+            if (child != id && childElement.children.isEmpty() && canBeQuoted(childElement.text))
+                step.predicates.append(
+                    {XmlPredicate::Subject::Child, childElement.name, childElement.text});
         }
         path.steps.prepend(step);
     }
     return path;
 }
 
-XmlPath withoutChildren(XmlPath path)
+XmlPath withoutChildPredicates(XmlPath path)
 {
-    path.steps.last().predicates.removeIf(
-        [](const XmlPredicate &item) { return item.subject == XmlPredicate::Subject::Child; });
+    path.steps.last().predicates.removeIf([](const XmlPredicate &predicate) {
+        return predicate.subject == XmlPredicate::Subject::Child;
+    });
     return path;
 }
 

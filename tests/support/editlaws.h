@@ -7,7 +7,7 @@
 
 namespace das::test {
 
-/// The result of checkedEdit().
+/// The result of editing a configuration file and then verifying the edit with checkedEdit().
 struct CheckedEdit {
     Result<SourceText> edited; ///< The edited text, or the error if the edit was rejected.
     QString violatedInvariant; ///< Describes the violated invariant; empty if all invariants hold.
@@ -21,10 +21,10 @@ struct CheckedEdit {
 CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
 /// Returns a path to the element `id`, with predicates that distinguish it from similar elements.
-XmlPath pathTo(const XmlIndex &index, int id);
+XmlPath xmlPathToElement(const XmlIndex &index, int id);
 
 /// Returns `path` without conditions on the children of its last element: `/a/b[c='1']` becomes
 /// `/a/b`. The path then still matches after an edit has changed those children.
-XmlPath withoutChildren(XmlPath path);
+XmlPath withoutChildPredicates(XmlPath path);
 
 } // namespace das::test

@@ -11,40 +11,40 @@ namespace das::test {
 /// An in-memory keyring that replies from the event loop, like a real keyring.
 class FakeKeyring : public Keyring {
 public:
-    void read(const QString &key, const Callback &done) override
+    void read(const QString &key, const Callback &onReply) override
     {
-        ++reads;
+        ++readCount;
         const bool hasEntry = entries.contains(key);
-        replyLater(done,
+        replyLater(onReply,
                    {hasEntry ? KeyringReply::Done : KeyringReply::Absent, entries.value(key)});
     }
-    void write(const QString &key, const QString &password, const Callback &done) override
+    void write(const QString &key, const QString &password, const Callback &onReply) override
     {
-        if (refusal == KeyringReply::Done)
+        if (replyStatus == KeyringReply::Done)
             entries.insert(key, password);
-        replyLater(done, {KeyringReply::Done, {}});
+        replyLater(onReply, {KeyringReply::Done, {}});
     }
-    void remove(const QString &key, const Callback &done) override
+    void remove(const QString &key, const Callback &onReply) override
     {
-        if (refusal == KeyringReply::Done)
+        if (replyStatus == KeyringReply::Done)
             entries.remove(key);
-        replyLater(done, {KeyringReply::Done, {}});
+        replyLater(onReply, {KeyringReply::Done, {}});
     }
 
     QMap<QString, QString> entries;
     /// The error with which every keyring request fails. The default, Done, lets requests succeed.
-    KeyringReply::Kind refusal = KeyringReply::Done;
-    int reads = 0;
+    KeyringReply::Kind replyStatus = KeyringReply::Done;
+    int readCount = 0;
 
 private:
-    void replyLater(const Callback &done, KeyringReply reply)
+    void replyLater(const Callback &onReply, KeyringReply reply)
     {
-        if (refusal != KeyringReply::Done)
-            reply = {refusal, {}};
-        QTimer::singleShot(0, &m_context, [done, reply] { done(reply); });
+        if (replyStatus != KeyringReply::Done)
+            reply = {replyStatus, {}};
+        QTimer::singleShot(0, &m_timerContext, [onReply, reply] { onReply(reply); });
     }
 
-    QObject m_context;
+    QObject m_timerContext;
 };
 
 } // namespace das::test

@@ -28,10 +28,10 @@ constexpr int kFailedHandshakeCallId = -1;
 constexpr int kIpcVersion = 9;
 constexpr int kRpcStatusError = 1;
 constexpr int kRpcStatusFatal = 2;
-constexpr int kNoSuchProtocol = 3;
-constexpr int kVersionMismatch = 14;
-constexpr int kUnauthorized = 15;
-constexpr int kApplicationError = 1;
+constexpr int kNoSuchProtocolErrorCode = 3;
+constexpr int kVersionMismatchErrorCode = 14;
+constexpr int kUnauthorizedErrorCode = 15;
+constexpr int kApplicationErrorCode = 1;
 
 QByteArray serialize(const MessageLite &message)
 {
@@ -54,7 +54,7 @@ bool readDelimited(CodedInputStream &stream, std::string &message)
 }
 
 template <typename Number>
-QByteArray bigEndian(Number number)
+QByteArray toBigEndianBytes(Number number)
 {
     QByteArray bytes(sizeof number, '\0');
     qToBigEndian(number, bytes.data());
@@ -69,10 +69,10 @@ bool sendAll(int connection, const QByteArray &bytes)
 
 bool sendFrame(int connection, const QByteArray &content)
 {
-    return sendAll(connection, bigEndian(quint32(content.size())) + content);
+    return sendAll(connection, toBigEndianBytes(quint32(content.size())) + content);
 }
 
-bool sendFailure(int connection, int callId, int status, int detail, const char *exception,
+bool sendFailure(int connection, int callId, int status, int errorCode, const char *exception,
                  const std::string &message)
 {
     das::wire::RpcResponseHeader header;
@@ -81,7 +81,7 @@ bool sendFailure(int connection, int callId, int status, int detail, const char 
     header.set_server_version(kIpcVersion);
     header.set_exception_class(exception);
     header.set_error_message(message);
-    header.set_error_detail(detail);
+    header.set_error_detail(errorCode);
     return sendFrame(connection, withLengthPrefix(serialize(header)));
 }
 
@@ -103,7 +103,7 @@ QByteArray receive(int connection, qsizetype size, const std::atomic<bool> &isSt
     return isStopping ? QByteArray() : bytes;
 }
 
-void fillStatus(wire::FileStatus &status, const char *name, bool isFolder)
+void fillFileStatus(wire::FileStatus &status, const char *name, bool isFolder)
 {
     constexpr int kFileTypeFolder = 1;
     constexpr int kFileTypeFile = 2;
@@ -124,21 +124,21 @@ QByteArray listingReply(const QByteArray &request)
     const bool isFirstPage =
         path.ParseFromString(request.toStdString()) && path.start_after().empty();
     if (isFirstPage) {
-        fillStatus(*reply.mutable_listing()->add_files(), "index", true);
-        fillStatus(*reply.mutable_listing()->add_files(), "readme.txt", false);
+        fillFileStatus(*reply.mutable_listing()->add_files(), "index", true);
+        fillFileStatus(*reply.mutable_listing()->add_files(), "readme.txt", false);
     }
     reply.mutable_listing()->set_remaining(0);
     return serialize(reply);
 }
 
-QByteArray fileReply(const QByteArray &request, const FakeNameNode::Setup &setup)
+QByteArray fileStatusReply(const QByteArray &request, const FakeNameNode::Setup &setup)
 {
     wire::PathRequest path;
     wire::FileStatusReply reply;
     const bool isParsed = path.ParseFromString(request.toStdString());
     const bool isFolder = path.path() == "/" || (path.path() == "/_data" && setup.hasDataFolder);
     if (isParsed && (isFolder || path.path() == "/readme.txt"))
-        fillStatus(*reply.mutable_file(), "", isFolder);
+        fillFileStatus(*reply.mutable_file(), "", isFolder);
     if (isFolder)
         reply.mutable_file()->mutable_permission()->set_mode(setup.mode);
     return serialize(reply);
@@ -152,10 +152,10 @@ FakeNameNode::FakeNameNode(Setup setup) : m_setup(std::move(setup))
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     socklen_t size = sizeof address;
-    m_listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (::bind(m_listener, reinterpret_cast<sockaddr *>(&address), size) != 0 ||
-        ::listen(m_listener, 16) != 0 ||
-        ::getsockname(m_listener, reinterpret_cast<sockaddr *>(&address), &size) != 0)
+    m_listeningSocket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (::bind(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), size) != 0 ||
+        ::listen(m_listeningSocket, 16) != 0 ||
+        ::getsockname(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), &size) != 0)
         qFatal("cannot listen on 127.0.0.1");
     m_port = ntohs(address.sin_port);
     m_thread = std::thread([this] { serve(); });
@@ -165,37 +165,37 @@ FakeNameNode::~FakeNameNode()
 {
     m_isStopping = true;
     m_thread.join();
-    ::close(m_listener);
+    ::close(m_listeningSocket);
 }
 
 QList<QByteArray> FakeNameNode::calls() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_calls;
+    return m_calledMethodNames;
 }
 
 QByteArray FakeNameNode::user() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_user;
+    return m_lastClientUser;
 }
 
 void FakeNameNode::serve()
 {
     std::vector<std::thread> connectionThreads;
     while (!m_isStopping) {
-        pollfd pollRequest{m_listener, POLLIN, 0};
+        pollfd pollRequest{m_listeningSocket, POLLIN, 0};
         if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
-        const int connection = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
+        const int connection = ::accept4(m_listeningSocket, nullptr, nullptr, SOCK_CLOEXEC);
         if (connection >= 0)
             connectionThreads.emplace_back([this, connection] {
                 handleConnection(connection);
                 ::close(connection);
             });
     }
-    for (std::thread &handleConnection : connectionThreads)
-        handleConnection.join();
+    for (std::thread &connectionThread : connectionThreads)
+        connectionThread.join();
 }
 
 void FakeNameNode::handleConnection(int connection)
@@ -203,10 +203,10 @@ void FakeNameNode::handleConnection(int connection)
     if (m_setup.state == State::HttpServer) {
         QByteArray line;
         while (!line.endsWith('\n')) {
-            const QByteArray next = receive(connection, 1, m_isStopping);
-            if (next.isEmpty())
+            const QByteArray nextByte = receive(connection, 1, m_isStopping);
+            if (nextByte.isEmpty())
                 return;
-            line += next;
+            line += nextByte;
         }
         sendAll(connection, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
         return;
@@ -230,25 +230,25 @@ bool FakeNameNode::acceptHandshake(int connection)
     if (!handshake.startsWith("hrpc"))
         return false;
     const QByteArray version = QByteArray::number(handshake.at(4));
-    if (m_setup.state == State::OldVersion) {
+    if (m_setup.state == State::HadoopVersion1) {
         // Hadoop 1 replies with the call ID, the status, and the length-prefixed class and message.
         const QByteArray exception("org.apache.hadoop.ipc.RPC$VersionMismatch");
         const QByteArray message =
             "Server IPC version 4 cannot communicate with client version " + version;
-        sendAll(connection, bigEndian(qint32(-1)) + bigEndian(qint32(-1)) +
-                                bigEndian(qint32(exception.size())) + exception +
-                                bigEndian(qint32(message.size())) + message);
+        sendAll(connection, toBigEndianBytes(qint32(-1)) + toBigEndianBytes(qint32(-1)) +
+                                toBigEndianBytes(qint32(exception.size())) + exception +
+                                toBigEndianBytes(qint32(message.size())) + message);
         return false;
     }
     if (handshake.at(4) != kIpcVersion) {
-        sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kVersionMismatch,
+        sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kVersionMismatchErrorCode,
                     "org.apache.hadoop.ipc.RPC$VersionMismatch",
                     "Server IPC version 9 cannot communicate with client version " +
                         version.toStdString());
         return false;
     }
     if (m_setup.state == State::KerberosOnly && handshake.at(6) == 0) {
-        sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kUnauthorized,
+        sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kUnauthorizedErrorCode,
                     "org.apache.hadoop.security.AccessControlException",
                     "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]");
         return false;
@@ -269,7 +269,7 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
         das::wire::RpcConnectionContext context;
         const bool isValid = context.ParseFromString(bytes) && !context.protocol().empty();
         const std::lock_guard lock(m_mutex);
-        m_user = QByteArray::fromStdString(context.user().effective_user());
+        m_lastClientUser = QByteArray::fromStdString(context.user().effective_user());
         return isValid;
     }
     das::wire::RpcMethod method;
@@ -279,16 +279,16 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
     const QByteArray name = QByteArray::fromStdString(method.name());
     {
         const std::lock_guard lock(m_mutex);
-        m_calls.append(name);
+        m_calledMethodNames.append(name);
     }
-    if (m_setup.state == State::OtherServer)
-        return sendFailure(connection, header.call_id(), kRpcStatusFatal, kNoSuchProtocol,
+    if (m_setup.state == State::NonNameNodeService)
+        return sendFailure(connection, header.call_id(), kRpcStatusFatal, kNoSuchProtocolErrorCode,
                            "org.apache.hadoop.ipc.RpcNoSuchProtocolException",
                            "Unknown protocol: " + method.protocol());
     QByteArray exception;
     const QByteArray result = executeMethod(name, QByteArray::fromStdString(request), exception);
     if (!exception.isEmpty())
-        return sendFailure(connection, header.call_id(), kRpcStatusError, kApplicationError,
+        return sendFailure(connection, header.call_id(), kRpcStatusError, kApplicationErrorCode,
                            exception.constData(), exception.toStdString() + " happened\n\tat x");
     das::wire::RpcResponseHeader reply;
     reply.set_call_id(uint32_t(header.call_id()));
@@ -301,12 +301,12 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
 QByteArray FakeNameNode::statsReply() const
 {
     das::wire::FsStats stats;
-    stats.set_capacity(m_setup.capacity);
-    stats.set_used(m_setup.used);
-    stats.set_remaining(m_setup.remaining);
+    stats.set_capacity(m_setup.capacityBytes);
+    stats.set_used(m_setup.usedBytes);
+    stats.set_remaining(m_setup.remainingBytes);
     stats.set_under_replicated(0);
     stats.set_corrupt_blocks(0);
-    stats.set_missing_blocks(m_setup.missingBlocks);
+    stats.set_missing_blocks(m_setup.missingBlockCount);
     return serialize(stats);
 }
 
@@ -318,9 +318,10 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
     if (m_setup.state == State::Starting)
         exception = "org.apache.hadoop.ipc.RetriableException";
     if (method == "setSafeMode") {
-        das::wire::SafeModeRequest action;
+        das::wire::SafeModeRequest safeModeRequest;
         das::wire::SafeModeReply reply;
-        if (!action.ParseFromString(request.toStdString()) || action.action() != 3)
+        if (!safeModeRequest.ParseFromString(request.toStdString()) ||
+            safeModeRequest.action() != 3)
             exception = "org.apache.hadoop.security.AccessControlException";
         reply.set_is_on(m_setup.isInSafeMode);
         return serialize(reply);
@@ -351,7 +352,7 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
         return serialize(reply);
     }
     if (method == "getFileInfo")
-        return fileReply(request, m_setup);
+        return fileStatusReply(request, m_setup);
     if (method == "getListing")
         return listingReply(request);
     if (method != "renewLease")

@@ -10,18 +10,18 @@
 
 namespace das::test {
 
-/// A minimal HDFS NameNode with a fixed listing of two entries. A test lists the entries with
-/// Debian's HDFS client to prove that this server implements the protocol correctly.
+/// A fake HDFS NameNode for connection tests. It implements a small part of Hadoop's RPC protocol,
+/// and every folder listing contains the same two entries.
 class FakeNameNode {
 public:
     enum class State : quint8 {
         Active,
         Standby,
-        Starting,     ///< Calls fail with a RetriableException.
-        KerberosOnly, ///< The server rejects clients that do not use Kerberos.
-        OldVersion,   ///< The server behaves like Hadoop 1, which uses IPC version 4.
-        OtherServer,  ///< The server is a Hadoop service other than a NameNode.
-        HttpServer    ///< The server is a web server that waits for the end of a request line.
+        Starting,           ///< Calls fail with a RetriableException.
+        KerberosOnly,       ///< The server rejects clients that do not use Kerberos.
+        HadoopVersion1,     ///< The server behaves like Hadoop 1, which uses IPC version 4.
+        NonNameNodeService, ///< The server is a Hadoop service other than a NameNode.
+        HttpServer ///< The server is a web server that waits for the end of a request line.
     };
     struct Setup {
         State state = State::Active;
@@ -29,10 +29,10 @@ public:
         /// If false, the version request is denied, as Hadoop does for ordinary users.
         bool allowsVersionRequest = true;
         QByteArray version = "2.7.1";
-        quint64 capacity = 1000;
-        quint64 used = 300;
-        quint64 remaining = 700;
-        quint64 missingBlocks = 0;
+        quint64 capacityBytes = 1000;
+        quint64 usedBytes = 300;
+        quint64 remainingBytes = 700;
+        quint64 missingBlockCount = 0;
         bool hasDataFolder = true; ///< Whether "/_data", the folder of the DAS indexes, exists.
         quint32 mode = 0777;       ///< The permissions of "/_data" and "/".
     };
@@ -58,12 +58,12 @@ private:
     QByteArray statsReply() const;
 
     Setup m_setup;
-    int m_listener = -1;
+    int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;
     mutable std::mutex m_mutex;
-    QList<QByteArray> m_calls;
-    QByteArray m_user;
+    QList<QByteArray> m_calledMethodNames;
+    QByteArray m_lastClientUser;
     std::thread m_thread;
 };
 

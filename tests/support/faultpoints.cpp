@@ -12,7 +12,7 @@
 namespace {
 
 das::test::InjectedFault injectedFault = das::test::InjectedFault::None;
-int faultyCallNumber = 0;
+int faultAtCallNumber = 0;
 int callCount = 0;
 bool hasUnsyncedWrite = false; ///< Whether a file was written since the last syncfs().
 bool hasUnsyncedRename = false;
@@ -25,7 +25,7 @@ bool mayCallProceed(RequiredResource resource)
 {
     using das::test::InjectedFault;
     ++callCount;
-    if (injectedFault == InjectedFault::None || callCount < faultyCallNumber)
+    if (injectedFault == InjectedFault::None || callCount < faultAtCallNumber)
         return true;
     switch (injectedFault) {
     case InjectedFault::None:
@@ -40,11 +40,11 @@ bool mayCallProceed(RequiredResource resource)
         break;
     }
     errno = EIO;
-    return callCount > faultyCallNumber;
+    return callCount > faultAtCallNumber;
 }
 
 template <typename Function>
-Function originalFunction(const char *name, Function)
+Function findLibcFunction(const char *name, Function)
 {
     return reinterpret_cast<Function>(::dlsym(RTLD_NEXT, name));
 }
@@ -53,10 +53,10 @@ Function originalFunction(const char *name, Function)
 
 namespace das::test {
 
-void setFaultPoint(InjectedFault fault, int point)
+void setFaultPoint(InjectedFault fault, int callNumber)
 {
     injectedFault = fault;
-    faultyCallNumber = point;
+    faultAtCallNumber = callNumber;
     callCount = unsyncedRenameCount = 0;
     hasUnsyncedWrite = hasUnsyncedRename = false;
 }
@@ -66,7 +66,7 @@ int fileSystemCallCount()
     return callCount;
 }
 
-int renamesAtRisk()
+int crashUnsafeRenameCount()
 {
     return unsyncedRenameCount + int(hasUnsyncedRename);
 }
@@ -77,7 +77,7 @@ extern "C" {
 
 ssize_t write(int file, const void *bytes, size_t size)
 {
-    static const auto libcFunction = originalFunction("write", &write);
+    static const auto libcFunction = findLibcFunction("write", &write);
     hasUnsyncedWrite = hasUnsyncedWrite || file > STDERR_FILENO;
     // Writes to standard output and standard error do not count as file system changes.
     return file <= STDERR_FILENO || mayCallProceed(RequiredResource::DiskSpace)
@@ -87,7 +87,7 @@ ssize_t write(int file, const void *bytes, size_t size)
 
 int rename(const char *from, const char *to) noexcept
 {
-    static const auto libcFunction = originalFunction("rename", &rename);
+    static const auto libcFunction = findLibcFunction("rename", &rename);
     unsyncedRenameCount += int(hasUnsyncedWrite);
     hasUnsyncedRename = true;
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(from, to) : -1;
@@ -95,44 +95,44 @@ int rename(const char *from, const char *to) noexcept
 
 int unlink(const char *path) noexcept
 {
-    static const auto libcFunction = originalFunction("unlink", &unlink);
+    static const auto libcFunction = findLibcFunction("unlink", &unlink);
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(path) : -1;
 }
 
 int rmdir(const char *path) noexcept
 {
-    static const auto libcFunction = originalFunction("rmdir", &rmdir);
+    static const auto libcFunction = findLibcFunction("rmdir", &rmdir);
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(path) : -1;
 }
 
 int mkdir(const char *path, mode_t mode) noexcept
 {
-    static const auto libcFunction = originalFunction("mkdir", &mkdir);
+    static const auto libcFunction = findLibcFunction("mkdir", &mkdir);
     return mayCallProceed(RequiredResource::DiskSpace) ? libcFunction(path, mode) : -1;
 }
 
 int syncfs(int file) noexcept
 {
-    static const auto libcFunction = originalFunction("syncfs", &syncfs);
+    static const auto libcFunction = findLibcFunction("syncfs", &syncfs);
     hasUnsyncedWrite = hasUnsyncedRename = false;
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file) : -1;
 }
 
 int fchmod(int file, mode_t mode) noexcept
 {
-    static const auto libcFunction = originalFunction("fchmod", &fchmod);
+    static const auto libcFunction = findLibcFunction("fchmod", &fchmod);
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, mode) : -1;
 }
 
 int fchown(int file, uid_t owner, gid_t group) noexcept
 {
-    static const auto libcFunction = originalFunction("fchown", &fchown);
+    static const auto libcFunction = findLibcFunction("fchown", &fchown);
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, owner, group) : -1;
 }
 
 int futimens(int file, const struct timespec times[2]) noexcept
 {
-    static const auto libcFunction = originalFunction("futimens", &futimens);
+    static const auto libcFunction = findLibcFunction("futimens", &futimens);
     return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, times) : -1;
 }
 
@@ -142,7 +142,7 @@ int open(const char *path, int flags, ...)
     va_start(arguments, flags);
     const mode_t mode = (flags & O_CREAT) != 0 ? va_arg(arguments, mode_t) : 0;
     va_end(arguments);
-    static const auto libcFunction = originalFunction("open", &open);
+    static const auto libcFunction = findLibcFunction("open", &open);
     const bool createsFile = (flags & O_CREAT) != 0;
     return !createsFile || mayCallProceed(RequiredResource::DiskSpace)
                ? libcFunction(path, flags, mode)

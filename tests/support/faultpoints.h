@@ -14,12 +14,13 @@ enum class InjectedFault {
     Fail,    ///< Only this call fails, with EIO.
 };
 
-/// Resets the call counter and injects `fault` at call number `point`, counting from 1.
-void setFaultPoint(InjectedFault fault, int point);
+/// Resets the call counter and injects `fault` at call number `callNumber`, counting from 1.
+void setFaultPoint(InjectedFault fault, int callNumber);
 /// Returns the number of file system calls since setFaultPoint().
 int fileSystemCallCount();
-/// Returns the number of renames that are not safe against a power failure. This counts each rename
-/// made before written data was synced to disk, and the last rename if no sync followed it.
-int renamesAtRisk();
+/// Returns the number of renames that a power failure could corrupt or undo. A rename counts if
+/// written data was not yet synced to disk before it. The last rename also counts if no sync
+/// followed it.
+int crashUnsafeRenameCount();
 
 } // namespace das::test

@@ -8,9 +8,9 @@ namespace das::test {
 
 /// The protocol-specific parts of the error messages that addFaultRows() expects.
 struct ExpectedFaultTexts {
-    QString protocol; ///< The protocol name in the handshake error, such as "ZooKeeper".
-    QString garbage;  ///< The expected message when the server sends random bytes.
-    QString time;     ///< The timeout as text, as in "did not respond within TIME".
+    QString protocol;            ///< The protocol name in the handshake error, such as "ZooKeeper".
+    QString garbageErrorMessage; ///< The expected message when the server sends random bytes.
+    QString timeoutText;         ///< The timeout as text, as in "did not respond within TIME".
 };
 
 /// Adds a Qt Test data row for each way in which a FaultServer can misbehave. The column "words"
@@ -24,13 +24,13 @@ inline void addFaultRows(const ExpectedFaultTexts &expectedTexts)
     };
     addRow("refused", Fault::Refused, QStringLiteral("refuses the connection"));
     addRow("filtered", Fault::Filtered,
-           QStringLiteral("did not respond within ") + expectedTexts.time);
+           QStringLiteral("did not respond within ") + expectedTexts.timeoutText);
     addRow("silent", Fault::Silent,
-           QStringLiteral("does not respond within ") + expectedTexts.time);
+           QStringLiteral("does not respond within ") + expectedTexts.timeoutText);
     addRow("slow", Fault::Slow, QStringLiteral("too slow"));
     addRow("closing at once", Fault::ClosesAtOnce,
            u"before the %1 handshake"_s.arg(expectedTexts.protocol));
-    addRow("garbage", Fault::Garbage, expectedTexts.garbage);
+    addRow("garbage", Fault::Garbage, expectedTexts.garbageErrorMessage);
     addRow("wrong protocol", Fault::WrongProtocol, QStringLiteral("it responds with HTTP"));
 }
 

@@ -15,7 +15,7 @@ namespace das::test {
 
 namespace {
 
-sockaddr_in loopback(int port)
+sockaddr_in loopbackAddress(int port)
 {
     sockaddr_in address{};
     address.sin_family = AF_INET;
@@ -36,7 +36,7 @@ int listenOn(sockaddr_in &address, int backlog)
 }
 
 /// Waits up to `timeoutMs` for data and discards it. Returns false if the peer has disconnected.
-bool staysOpen(int connection, int timeoutMs)
+bool discardInputWhileConnected(int connection, int timeoutMs)
 {
     pollfd pollRequest{connection, POLLIN, 0};
     if (::poll(&pollRequest, 1, timeoutMs) <= 0)
@@ -53,15 +53,17 @@ bool sendAll(int connection, const QByteArray &bytes)
 
 } // namespace
 
-FaultServer::FaultServer(Fault fault, QByteArray bytes) : m_fault(fault), m_bytes(std::move(bytes))
+FaultServer::FaultServer(Fault fault, QByteArray bytes)
+    : m_fault(fault),
+      m_responseBytes(std::move(bytes))
 {
-    sockaddr_in address = loopback(0);
-    m_listener = listenOn(address, fault == Fault::Filtered ? 0 : 64);
+    sockaddr_in address = loopbackAddress(0);
+    m_listeningSocket = listenOn(address, fault == Fault::Filtered ? 0 : 64);
     m_port = ntohs(address.sin_port);
     switch (fault) {
     case Fault::Refused:
-        ::close(m_listener);
-        m_listener = -1;
+        ::close(m_listeningSocket);
+        m_listeningSocket = -1;
         break;
     case Fault::Filtered:
         fillBacklog();
@@ -84,8 +86,8 @@ FaultServer::~FaultServer()
         m_thread.join();
     for (const int connection : std::as_const(m_backlogSockets))
         ::close(connection);
-    if (m_listener >= 0)
-        ::close(m_listener);
+    if (m_listeningSocket >= 0)
+        ::close(m_listeningSocket);
 }
 
 void FaultServer::fillBacklog()
@@ -93,7 +95,7 @@ void FaultServer::fillBacklog()
     // Fill the listen backlog, so that the kernel drops later connection attempts like a firewall.
     for (int i = 0; i < 4; ++i) {
         const int connection = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-        sockaddr_in address = loopback(m_port);
+        sockaddr_in address = loopbackAddress(m_port);
         ::connect(connection, reinterpret_cast<sockaddr *>(&address), sizeof address);
         m_backlogSockets.append(connection);
     }
@@ -103,20 +105,20 @@ void FaultServer::serve()
 {
     std::vector<std::thread> connectionThreads;
     while (!m_isStopping) {
-        pollfd pollRequest{m_listener, POLLIN, 0};
+        pollfd pollRequest{m_listeningSocket, POLLIN, 0};
         if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
-        const int connection = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
+        const int connection = ::accept4(m_listeningSocket, nullptr, nullptr, SOCK_CLOEXEC);
         if (connection < 0)
             continue;
-        ++m_acceptedCount;
+        ++m_acceptedConnectionCount;
         connectionThreads.emplace_back([this, connection] {
             handleConnection(connection);
             ::close(connection);
         });
     }
-    for (std::thread &handleConnection : connectionThreads)
-        handleConnection.join();
+    for (std::thread &connectionThread : connectionThreads)
+        connectionThread.join();
 }
 
 void FaultServer::handleConnection(int connection)
@@ -126,10 +128,10 @@ void FaultServer::handleConnection(int connection)
     if (m_fault == Fault::WrongProtocol) {
         sendAll(connection, "HTTP/1.1 400 Bad Request\r\nServer: somebody else\r\n"
                             "Content-Length: 0\r\nConnection: close\r\n\r\n");
-        staysOpen(connection, 200);
+        discardInputWhileConnected(connection, 200);
         return;
     }
-    if (m_fault == Fault::None && !sendAll(connection, m_bytes))
+    if (m_fault == Fault::None && !sendAll(connection, m_responseBytes))
         return;
     qint64 remainingBytes = 100 * 1024 * 1024;
     for (qsizetype i = 0; !m_isStopping && remainingBytes > 0; ++i) {
@@ -145,16 +147,17 @@ void FaultServer::handleConnection(int connection)
                 return;
             continue;
         }
-        if (m_fault == Fault::Slow && !sendAll(connection, m_bytes.mid(i % m_bytes.size(), 1)))
+        if (m_fault == Fault::Slow &&
+            !sendAll(connection, m_responseBytes.mid(i % m_responseBytes.size(), 1)))
             return;
-        if (!staysOpen(connection, 100))
+        if (!discardInputWhileConnected(connection, 100))
             return;
     }
 }
 
 int freePort()
 {
-    sockaddr_in address = loopback(0);
+    sockaddr_in address = loopbackAddress(0);
     ::close(listenOn(address, 1));
     return ntohs(address.sin_port);
 }

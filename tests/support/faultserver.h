@@ -31,7 +31,7 @@ public:
 
     int port() const { return m_port; }
     /// Returns the number of connections that the server has accepted.
-    int accepted() const { return m_acceptedCount; }
+    int acceptedConnectionCount() const { return m_acceptedConnectionCount; }
 
 private:
     void fillBacklog();
@@ -39,10 +39,10 @@ private:
     void handleConnection(int connection);
 
     Fault m_fault;
-    QByteArray m_bytes;
-    int m_listener = -1;
+    QByteArray m_responseBytes;
+    int m_listeningSocket = -1;
     int m_port = 0;
-    std::atomic<int> m_acceptedCount = 0;
+    std::atomic<int> m_acceptedConnectionCount = 0;
     std::atomic<bool> m_isStopping = false;
     QList<int> m_backlogSockets;
     std::thread m_thread;

@@ -4,9 +4,9 @@
 
 namespace das::test {
 
-/// Returns the sample plan with the installation folders of WSO2's guide, /home/NODE/PRODUCT. An
-/// import takes the names of the nodes from these paths.
-inline ClusterPlan guidePlan(Pattern pattern, const QString &productId)
+/// Returns the sample plan with installation folders as in WSO2's guide: /home/NODE/PRODUCT. Import
+/// tests need these paths, because importing a cluster derives the node names from them.
+inline ClusterPlan samplePlanWithGuidePaths(Pattern pattern, const QString &productId)
 {
     ClusterPlan plan = samplePlan(pattern, productId);
     for (NodePlan &node : plan.nodes)

@@ -14,13 +14,13 @@ inline QByteArray varint(quint64 number)
 }
 
 /// Encodes a length-delimited protobuf field: bytes, a string or a nested message.
-inline QByteArray bytesField(int number, const QByteArray &content)
+inline QByteArray protobufBytesField(int number, const QByteArray &content)
 {
     return varint(quint64(number) << 3 | 2) + varint(quint64(content.size())) + content;
 }
 
 /// Encodes a protobuf varint field.
-inline QByteArray numberField(int number, quint64 value)
+inline QByteArray protobufVarintField(int number, quint64 value)
 {
     return varint(quint64(number) << 3) + varint(value);
 }
@@ -28,37 +28,41 @@ inline QByteArray numberField(int number, quint64 value)
 /// Prefixes `content` with HBase's znode header: a magic byte and the ID of the writing process.
 inline QByteArray znodeData(const QByteArray &content)
 {
-    const QByteArray writer("master:16000\x01\x02\x03\x04\x05\x06\x07\x08");
-    return QByteArray("\xff\0\0\0", 4) + char(writer.size()) + writer + content;
+    const QByteArray writerProcessId("master:16000\x01\x02\x03\x04\x05\x06\x07\x08");
+    return QByteArray("\xff\0\0\0", 4) + char(writerProcessId.size()) + writerProcessId + content;
 }
 
 /// The start time that the znodes report for HBase servers, in milliseconds since the epoch.
-inline constexpr quint64 kStartCode = 1'450'000'000'000;
+inline constexpr quint64 kServerStartTimeMs = 1'450'000'000'000;
 
 /// Returns the contents of the znode /hbase/master or /hbase/meta-region-server.
-inline QByteArray masterData(const QByteArray &host, int port, quint64 startCode = kStartCode)
+inline QByteArray masterZnodeData(const QByteArray &host, int port,
+                                  quint64 startCode = kServerStartTimeMs)
 {
-    const QByteArray server =
-        bytesField(1, host) + numberField(2, quint64(port)) + numberField(3, startCode);
-    return znodeData("PBUF" + bytesField(1, server) + numberField(2, 0) + numberField(3, 16010));
+    const QByteArray server = protobufBytesField(1, host) + protobufVarintField(2, quint64(port)) +
+                              protobufVarintField(3, startCode);
+    return znodeData("PBUF" + protobufBytesField(1, server) + protobufVarintField(2, 0) +
+                     protobufVarintField(3, 16010));
 }
 
 /// Returns the contents of a region server's znode below /hbase/rs. `version` may be empty.
-inline QByteArray regionServerData(const QByteArray &version)
+inline QByteArray regionServerZnodeData(const QByteArray &version)
 {
-    const QByteArray info = version.isEmpty()
-                                ? QByteArray()
-                                : bytesField(2, bytesField(1, version) + bytesField(2, "git://x"));
-    return znodeData("PBUF" + numberField(1, 16030) + info);
+    const QByteArray versionField =
+        version.isEmpty() ? QByteArray()
+                          : protobufBytesField(2, protobufBytesField(1, version) +
+                                                      protobufBytesField(2, "git://x"));
+    return znodeData("PBUF" + protobufVarintField(1, 16030) + versionField);
 }
 
 /// Returns an HBase server's response to the first RPC call. A non-empty `exception` is the name of
 /// the Java exception with which the call fails.
-inline QByteArray hbaseAnswer(const QByteArray &exception = {})
+inline QByteArray hbaseRpcResponse(const QByteArray &exception = {})
 {
-    const QByteArray failure =
-        exception.isEmpty() ? QByteArray() : bytesField(2, bytesField(1, exception));
-    const QByteArray header = numberField(1, 0) + failure;
+    const QByteArray exceptionField = exception.isEmpty()
+                                          ? QByteArray()
+                                          : protobufBytesField(2, protobufBytesField(1, exception));
+    const QByteArray header = protobufVarintField(1, 0) + exceptionField;
     const QByteArray frame = varint(quint64(header.size())) + header + char(0);
     return QByteArray(3, '\0') + char(frame.size()) + frame;
 }

@@ -188,15 +188,16 @@ const QList<HostileField> &hostileFields()
 
 ClusterPlan hostilePlan(const HostileField &field, const QString &value, const QString &folder)
 {
-    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
     plan.deploymentSync.clientJars = {u"svnkit.jar"_s, u"trilead.jar"_s};
     field.set(plan, field.prefix + value + field.suffix);
     const auto createJar = [&folder](QString &jar) {
         jar = folder + u'/' + jar;
-        // Create the jar only if its name has no slash. Plan validation handles other names.
+        // Create the jar file only if its name contains no slash, so that a test value such as
+        // "../../x" cannot write outside `folder`.
         if (jar.count(u'/') == folder.count(u'/') + 1)
-            static_cast<void>(writeFile(jar, "PK", kPublicFile));
+            static_cast<void>(writeFile(jar, "PK", kPublicFileMode));
     };
     createJar(plan.connection().driverJar);
     for (QString &jar : plan.deploymentSync.clientJars)

@@ -9,7 +9,7 @@ namespace das::test {
 
 /// A value without special characters. Tests compare the files generated with this value to the
 /// files generated with each of hostileValues().
-inline const QString kHarmless = QStringLiteral("harmless");
+inline const QString kHarmlessValue = QStringLiteral("harmless");
 
 /// A value with characters that are special in one of the generated formats, such as XML or shell.
 struct HostileValue {

@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The configuration lists no service folders, so that D-Bus never starts a service automatically.
+/// The configuration of the private D-Bus daemon. It lists no service folders, so that the daemon
+/// never starts a service automatically.
 constexpr const char *kBusConfiguration = R"(<busconfig>
   <type>session</type>
   <listen>%1</listen>
@@ -36,7 +37,8 @@ void stopProcess(QProcess &process)
     process.waitForFinished();
 }
 
-/// These variables are removed, because they would allow windows to open or select another keyring.
+/// The environment variables that are removed for tests, so that programs can neither open windows
+/// on the user's desktop nor select the desktop's keyring.
 constexpr std::array kDesktopVariables{"DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP",
                                        "DESKTOP_SESSION", "KDE_FULL_SESSION"};
 constexpr std::array kFolderVariables{"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME", "XDG_CONFIG_HOME",
@@ -91,28 +93,28 @@ bool KeyringSession::start()
     return m_bus.waitForStarted() && m_bus.waitForReadyRead();
 }
 
-bool KeyringSession::startKeyring(bool unlocked)
+bool KeyringSession::startKeyring(bool shouldUnlock)
 {
     m_keyringDaemon.setProcessEnvironment(m_environment);
     QStringList arguments{u"--foreground"_s, u"--components=secrets"_s};
-    if (unlocked)
+    if (shouldUnlock)
         arguments.append(u"--unlock"_s);
     m_keyringDaemon.start(findProgram(u"gnome-keyring-daemon"_s), arguments);
     if (!m_keyringDaemon.waitForStarted())
         return false;
     m_keyringDaemon.write("the ring's own");
     m_keyringDaemon.closeWriteChannel();
-    QProcess lockQuery;
-    lockQuery.setProcessEnvironment(m_environment);
+    QProcess lockStateQuery;
+    lockStateQuery.setProcessEnvironment(m_environment);
     for (int i = 0; i < 100; ++i) {
-        lockQuery.start(u"dbus-send"_s,
-                        {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
-                         u"--dest=org.freedesktop.secrets"_s,
-                         u"/org/freedesktop/secrets/aliases/default"_s,
-                         u"org.freedesktop.DBus.Properties.Get"_s,
-                         u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
-        if (lockQuery.waitForFinished() && lockQuery.exitCode() == 0)
-            return lockQuery.readAllStandardOutput().contains(unlocked ? "false" : "true");
+        lockStateQuery.start(u"dbus-send"_s,
+                             {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
+                              u"--dest=org.freedesktop.secrets"_s,
+                              u"/org/freedesktop/secrets/aliases/default"_s,
+                              u"org.freedesktop.DBus.Properties.Get"_s,
+                              u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
+        if (lockStateQuery.waitForFinished() && lockStateQuery.exitCode() == 0)
+            return lockStateQuery.readAllStandardOutput().contains(shouldUnlock ? "false" : "true");
         QTest::qWait(100);
     }
     return false;
@@ -123,16 +125,16 @@ void KeyringSession::stopKeyring()
     stopProcess(m_keyringDaemon);
 }
 
-QStringList filesWith(const QByteArray &text, const QString &folder)
+QStringList filesContaining(const QByteArray &text, const QString &folder)
 {
-    QStringList found;
+    QStringList matchingPaths;
     QDirIterator iterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
     while (iterator.hasNext()) {
         QFile file(iterator.next());
         if (file.open(QIODevice::ReadOnly) && file.readAll().contains(text))
-            found.append(file.fileName());
+            matchingPaths.append(file.fileName());
     }
-    return found;
+    return matchingPaths;
 }
 
 } // namespace das::test

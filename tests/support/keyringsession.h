@@ -18,7 +18,7 @@ public:
     /// Starts the D-Bus daemon. Returns false if the daemon does not start.
     bool start();
     /// Starts gnome-keyring. Returns false unless the default keyring reaches the requested state.
-    bool startKeyring(bool unlocked = true);
+    bool startKeyring(bool shouldUnlock = true);
     void stopKeyring();
 
     /// Changes the environment of the current process, so that the process uses this session.
@@ -37,6 +37,6 @@ private:
 };
 
 /// Returns the paths of all files below `folder` that contain `text`.
-QStringList filesWith(const QByteArray &text, const QString &folder);
+QStringList filesContaining(const QByteArray &text, const QString &folder);
 
 } // namespace das::test

@@ -15,23 +15,23 @@ const QString kStandInNamePrefix = u"stand-in "_s; ///< The prefix of the name o
 
 } // namespace
 
-Result<std::unique_ptr<PackSource>> packNamed(const QString &name)
+Result<std::unique_ptr<PackSource>> openTestPack(const QString &name)
 {
     if (name == kSamplePackName)
         return samplePack();
     if (name.startsWith(kStandInNamePrefix))
         return std::make_unique<StandInPack>(name.mid(kStandInNamePrefix.size()));
-    return openPack(stockFolder() + u'/' + name);
+    return openPack(unpackedPacksFolder() + u'/' + name);
 }
 
-QString productOf(const QString &pack)
+QString productIdOfPack(const QString &pack)
 {
     if (pack.startsWith(kStandInNamePrefix))
         return pack.mid(kStandInNamePrefix.size());
     return pack == kSamplePackName ? u"wso2das-3.0.0"_s : pack;
 }
 
-ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind store)
+ClusterPlan samplePlanWithEventStore(Pattern pattern, const QString &product, EventStoreKind store)
 {
     ClusterPlan plan = samplePlan(pattern, product);
     // The tests expect the JDBC URLs from WSO2's guides, so remove the sample's URL parameters.
@@ -49,15 +49,15 @@ ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind stor
     return plan;
 }
 
-QStringList knownPacks()
+QStringList testPackNames()
 {
     QStringList packs{kSamplePackName};
-    for (const QString &packName : stockTrees()) {
+    for (const QString &packName : unpackedPackNames()) {
         if (profileById(packName))
             packs.append(packName);
     }
     for (const ProductProfile &profile : builtInProfiles()) {
-        if (profile.id != productOf(kSamplePackName))
+        if (profile.id != productIdOfPack(kSamplePackName))
             packs.append(kStandInNamePrefix + profile.id);
     }
     return packs;

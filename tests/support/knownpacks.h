@@ -10,13 +10,13 @@ inline const QString kSamplePackName = QStringLiteral("sample");
 
 /// Returns the names of the product packs that tests can use: the built-in sample (DAS 3.0.0),
 /// WSO2's unpacked original packs, and a small substitute (StandInPack) for every other product.
-QStringList knownPacks();
-/// Opens a pack from knownPacks(). Fails if an unpacked original pack cannot be opened.
-Result<std::unique_ptr<PackSource>> packNamed(const QString &name);
-/// Returns the product ID of a pack from knownPacks().
-QString productOf(const QString &pack);
+QStringList testPackNames();
+/// Opens a pack from testPackNames(). Fails if an unpacked original pack cannot be opened.
+Result<std::unique_ptr<PackSource>> openTestPack(const QString &name);
+/// Returns the product ID of a pack from testPackNames().
+QString productIdOfPack(const QString &pack);
 
 /// Returns the sample plan for `pattern` and `product`, changed to use the event store `store`.
-ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind store);
+ClusterPlan samplePlanWithEventStore(Pattern pattern, const QString &product, EventStoreKind store);
 
 } // namespace das::test

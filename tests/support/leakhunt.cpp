@@ -20,29 +20,30 @@ namespace {
 constexpr int kPermissionBits = 07777;
 constexpr int kGroupAndOtherBits = 0077;
 
-/// Returns the three substrings as which `marker` can appear inside Base64-encoded data, one for
-/// each byte offset modulo 3. Characters that also depend on neighbouring bytes are left out.
-QList<QByteArray> base64FormsOf(const QByteArray &marker)
+/// Returns the three ways in which `passwordMarker` can appear inside Base64-encoded data. Base64
+/// encodes groups of three bytes, so the encoding depends on the marker's position in a group. The
+/// characters at the edges, which also depend on neighbouring bytes, are left out.
+QList<QByteArray> base64Encodings(const QByteArray &passwordMarker)
 {
-    QList<QByteArray> forms;
+    QList<QByteArray> encodedPasswords;
     for (int padding = 0; padding < 3; ++padding) {
-        const QByteArray encoded = (QByteArray(padding, ' ') + marker).toBase64();
+        const QByteArray encoded = (QByteArray(padding, ' ') + passwordMarker).toBase64();
         const qsizetype begin = (padding * 8 + 5) / 6;
-        const qsizetype end = (padding + marker.size()) * 8 / 6;
-        forms.append(encoded.mid(begin, end - begin));
+        const qsizetype end = (padding + passwordMarker.size()) * 8 / 6;
+        encodedPasswords.append(encoded.mid(begin, end - begin));
     }
-    return forms;
+    return encodedPasswords;
 }
 
-QByteArray toUtf16(const QByteArray &marker, bool bigEndian)
+QByteArray toUtf16(const QByteArray &passwordMarker, bool bigEndian)
 {
     QByteArray text;
-    for (const char c : marker)
+    for (const char c : passwordMarker)
         text += bigEndian ? QByteArray("\0", 1) + c : c + QByteArray("\0", 1);
     return text;
 }
 
-int modeOf(const QString &path)
+int filePermissionBits(const QString &path)
 {
     struct stat status {};
     return ::stat(QFile::encodeName(path).constData(), &status) == 0
@@ -54,13 +55,13 @@ bool isInPrivateFolder(const QString &path, const QString &folder)
 {
     for (QString parentFolder = QFileInfo(path).path(); parentFolder.size() > folder.size();
          parentFolder = QFileInfo(parentFolder).path()) {
-        if ((modeOf(parentFolder) & kGroupAndOtherBits) == 0)
+        if ((filePermissionBits(parentFolder) & kGroupAndOtherBits) == 0)
             return true;
     }
     return false;
 }
 
-QByteArray bytesOf(zip_t *archive, zip_uint64_t index)
+QByteArray readZipEntry(zip_t *archive, zip_uint64_t index)
 {
     zip_stat_t status;
     zip_stat_init(&status);
@@ -74,46 +75,51 @@ QByteArray bytesOf(zip_t *archive, zip_uint64_t index)
     return bytes;
 }
 
-QList<SecretFile> entriesWithSecret(const QString &path, const QList<QByteArray> &forms)
+QList<FileWithPassword> findZipEntriesWithPassword(const QString &path,
+                                                   const QList<QByteArray> &encodedPasswords)
 {
     const Result<ZipArchive> archive = openZip(path);
     if (!archive)
         return {}; // The caller has already searched the raw bytes of the invalid zip.
-    QList<SecretFile> found;
+    QList<FileWithPassword> leakingFiles;
     for (zip_int64_t i = 0; i < zip_get_num_entries(archive->get(), 0); ++i) {
         const auto index = zip_uint64_t(i);
-        if (!holdsSecret(bytesOf(archive->get(), index), forms))
+        if (!containsPassword(readZipEntry(archive->get(), index), encodedPasswords))
             continue;
-        zip_uint8_t system = 0;
+        zip_uint8_t creatorOperatingSystem = 0;
         zip_uint32_t attributes = 0;
-        zip_file_get_external_attributes(archive->get(), index, 0, &system, &attributes);
-        found.append({QString::fromUtf8(zip_get_name(archive->get(), index, 0)),
-                      int(attributes >> 16U) & kPermissionBits, false});
+        zip_file_get_external_attributes(archive->get(), index, 0, &creatorOperatingSystem,
+                                         &attributes);
+        leakingFiles.append({QString::fromUtf8(zip_get_name(archive->get(), index, 0)),
+                             int(attributes >> 16U) & kPermissionBits, false});
     }
-    return found;
+    return leakingFiles;
 }
 
 } // namespace
 
-QList<QByteArray> secretForms(const QList<QByteArray> &markers)
+QList<QByteArray> encodingsOfPasswords(const QList<QByteArray> &passwordMarkers)
 {
-    QList<QByteArray> forms;
-    for (const QByteArray &marker : markers)
-        forms += QList{marker, marker.toHex(), marker.toHex().toUpper(), toUtf16(marker, false),
-                       toUtf16(marker, true)} +
-                 base64FormsOf(marker);
-    return forms;
+    QList<QByteArray> encodedPasswords;
+    for (const QByteArray &passwordMarker : passwordMarkers)
+        encodedPasswords +=
+            QList{passwordMarker, passwordMarker.toHex(), passwordMarker.toHex().toUpper(),
+                  toUtf16(passwordMarker, false), toUtf16(passwordMarker, true)} +
+            base64Encodings(passwordMarker);
+    return encodedPasswords;
 }
 
-bool holdsSecret(const QByteArray &bytes, const QList<QByteArray> &forms)
+bool containsPassword(const QByteArray &bytes, const QList<QByteArray> &encodedPasswords)
 {
-    return std::ranges::any_of(forms,
-                               [&bytes](const QByteArray &form) { return bytes.contains(form); });
+    return std::ranges::any_of(encodedPasswords, [&bytes](const QByteArray &encodedPassword) {
+        return bytes.contains(encodedPassword);
+    });
 }
 
-QList<SecretFile> filesWithSecret(const QString &folder, const QList<QByteArray> &forms)
+QList<FileWithPassword> findFilesWithPassword(const QString &folder,
+                                              const QList<QByteArray> &encodedPasswords)
 {
-    QList<SecretFile> found;
+    QList<FileWithPassword> leakingFiles;
     QDirIterator iterator(folder,
                           QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot,
                           QDirIterator::Subdirectories);
@@ -122,18 +128,20 @@ QList<SecretFile> filesWithSecret(const QString &folder, const QList<QByteArray>
         const QString name = path.sliced(folder.size() + 1);
         QFile file(path);
         const bool isFile = iterator.fileInfo().isFile() && file.open(QIODevice::ReadOnly);
-        if (holdsSecret(name.toUtf8(), forms) || (isFile && holdsSecret(file.readAll(), forms)))
-            found.append({name, modeOf(path), isInPrivateFolder(path, folder)});
+        if (containsPassword(name.toUtf8(), encodedPasswords) ||
+            (isFile && containsPassword(file.readAll(), encodedPasswords)))
+            leakingFiles.append({name, filePermissionBits(path), isInPrivateFolder(path, folder)});
         if (!isFile || !name.endsWith(u".zip"_s))
             continue;
-        for (SecretFile entry : entriesWithSecret(path, forms)) {
-            if ((modeOf(path) & kGroupAndOtherBits) != 0)
-                found.append({name, modeOf(path), isInPrivateFolder(path, folder)});
+        for (FileWithPassword entry : findZipEntriesWithPassword(path, encodedPasswords)) {
+            if ((filePermissionBits(path) & kGroupAndOtherBits) != 0)
+                leakingFiles.append(
+                    {name, filePermissionBits(path), isInPrivateFolder(path, folder)});
             entry.path.prepend(name + u'!');
-            found.append(entry);
+            leakingFiles.append(entry);
         }
     }
-    return found;
+    return leakingFiles;
 }
 
 } // namespace das::test

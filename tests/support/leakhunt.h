@@ -12,12 +12,12 @@ namespace das::test {
 /// Each marker is a unique alphanumeric part of a password. Escaping for XML, properties, JSON,
 /// URLs, SQL or a shell leaves a marker unchanged, so the result contains each marker as plain text
 /// and in Base64, hexadecimal and UTF-16.
-QList<QByteArray> secretForms(const QList<QByteArray> &markers);
+QList<QByteArray> encodingsOfPasswords(const QList<QByteArray> &passwordMarkers);
 
-bool holdsSecret(const QByteArray &bytes, const QList<QByteArray> &forms);
+bool containsPassword(const QByteArray &bytes, const QList<QByteArray> &encodedPasswords);
 
 /// A file that contains a leaked password.
-struct SecretFile {
+struct FileWithPassword {
     QString path; ///< The relative path; a zip entry has the form "out/a.zip!conf/b.xml".
     int mode = 0; ///< The permission bits; for a zip entry, the bits that unzip would set.
     /// Whether the file is inside a subfolder that only its owner can access.
@@ -25,7 +25,8 @@ struct SecretFile {
 };
 
 /// Returns the files and zip entries below `folder` whose name or contents include one of the
-/// encoded passwords in `forms` (see secretForms()).
-QList<SecretFile> filesWithSecret(const QString &folder, const QList<QByteArray> &forms);
+/// encoded passwords in `encodedPasswords` (see encodingsOfPasswords()).
+QList<FileWithPassword> findFilesWithPassword(const QString &folder,
+                                              const QList<QByteArray> &encodedPasswords);
 
 } // namespace das::test

@@ -24,7 +24,8 @@ const QString kConfigFilePattern =
 /// backups, the node bundles, and the temporary files that remain if the program is killed.
 const QStringList kAllowedPasswordFiles{
     u"cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written|edited)/)?"_s + kConfigFilePattern,
-    // A killed deployment leaves this temporary file behind until the backup is restored.
+    // A deployment that is killed leaves *.das-setup-new files behind, so these may contain
+    // passwords too.
     u"cluster/homes/[^/]+/"_s + kConfigFilePattern + u"\\.das-setup-new"_s,
     u"(bundles|full|disk)/[^/]+\\.zip!(wso2das-3\\.0\\.0-sample/)?"_s + kConfigFilePattern,
     u"killed/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip!"_s + kConfigFilePattern,
@@ -40,7 +41,7 @@ bool mayContainPassword(const QString &path)
     });
 }
 
-QByteArray secretsJson(const PlantedPasswords &testPasswords)
+QByteArray secretsJson(const TestPasswords &testPasswords)
 {
     return QJsonDocument(QJsonObject{{u"mysql.password"_s, testPasswords.mysql()},
                                      {u"svn.password"_s, testPasswords.svn()}})
@@ -49,36 +50,38 @@ QByteArray secretsJson(const PlantedPasswords &testPasswords)
 
 } // namespace
 
-const PlantedPasswords LeakScene::kOld{u"old"_s, "Kq7vXz93Tm4", "Wp5nRb82Yd6"};
-const PlantedPasswords LeakScene::kNew{u"new"_s, "Hj6tLs71Gc9", "Vf3kDw48Pz2"};
-const PlantedPasswords LeakScene::kUnwritable{u"unfit"_s, "Bn8yQm52Rx7", "Tc4gJh69Ls3"};
+const TestPasswords PasswordLeakChecker::kOldPasswords{u"old"_s, "Kq7vXz93Tm4", "Wp5nRb82Yd6"};
+const TestPasswords PasswordLeakChecker::kNewPasswords{u"new"_s, "Hj6tLs71Gc9", "Vf3kDw48Pz2"};
+const TestPasswords PasswordLeakChecker::kUnencodablePasswords{u"unfit"_s, "Bn8yQm52Rx7",
+                                                               "Tc4gJh69Ls3"};
 
-QString PlantedPasswords::mysql() const
+QString TestPasswords::mysql() const
 {
-    return u"m&<\"'>\\%25=:#! \u00e9 "_s + QString::fromLatin1(mysqlMarker) + u" ]]>;$x"_s;
+    return u"m&<\"'>\\%25=:#! \u00e9 "_s + QString::fromLatin1(mysqlPasswordMarker) + u" ]]>;$x"_s;
 }
 
-QString PlantedPasswords::svn() const
+QString TestPasswords::svn() const
 {
-    return u"s&<\"'>\\%41/=: "_s + QString::fromLatin1(svnMarker) + u" ;$x"_s;
+    return u"s&<\"'>\\%41/=: "_s + QString::fromLatin1(svnPasswordMarker) + u" ;$x"_s;
 }
 
-LeakScene::LeakScene(QString program)
+PasswordLeakChecker::PasswordLeakChecker(QString program)
     : m_program(std::move(program)),
-      m_encodedPasswords(
-          secretForms({kOld.mysqlMarker, kOld.svnMarker, kNew.mysqlMarker, kNew.svnMarker,
-                       kUnwritable.mysqlMarker, kUnwritable.svnMarker}))
+      m_encodedPasswords(encodingsOfPasswords(
+          {kOldPasswords.mysqlPasswordMarker, kOldPasswords.svnPasswordMarker,
+           kNewPasswords.mysqlPasswordMarker, kNewPasswords.svnPasswordMarker,
+           kUnencodablePasswords.mysqlPasswordMarker, kUnencodablePasswords.svnPasswordMarker}))
 {
     for (const QString &name : {u"home"_s, u"tmp"_s, u"cwd"_s, u"cluster"_s})
         QDir().mkpath(path(name));
-    for (const PlantedPasswords &testPasswords : {kOld, kNew}) {
-        if (!writeFile(inputPath(testPasswords.name), secretsJson(testPasswords), kPrivateFile))
+    for (const TestPasswords &testPasswords : {kOldPasswords, kNewPasswords}) {
+        if (!writeFile(inputPath(testPasswords.name), secretsJson(testPasswords), kPrivateFileMode))
             qFatal("the passwords cannot be changed");
     }
 }
 
-QProcessEnvironment LeakScene::environmentWith(PasswordSource source,
-                                               const PlantedPasswords &testPasswords) const
+QProcessEnvironment PasswordLeakChecker::environmentWith(PasswordSource source,
+                                                         const TestPasswords &testPasswords) const
 {
     QProcessEnvironment environment = m_session.environment();
     for (const auto &name : {"HOME"_L1, "XDG_DATA_HOME"_L1, "XDG_CONFIG_HOME"_L1,
@@ -95,41 +98,44 @@ QProcessEnvironment LeakScene::environmentWith(PasswordSource source,
     return environment;
 }
 
-TracedRun LeakScene::run(const QStringList &arguments, PasswordSource source,
-                         const PlantedPasswords &testPasswords, const QString &inject)
+TracedRun PasswordLeakChecker::run(const QStringList &arguments, PasswordSource source,
+                                   const TestPasswords &testPasswords, const QString &straceFault)
 {
     m_testedCommands.insert(arguments.first());
     QStringList commandLine = arguments;
     if (source == PasswordSource::File)
         commandLine += {u"--secrets"_s, inputPath(testPasswords.name)};
     TracedRun run = runTraced(m_program, commandLine, environmentWith(source, testPasswords),
-                              path(u"cwd"_s), inject);
-    checkRun(run, commandLine.join(u' ').toUtf8());
+                              path(u"cwd"_s), straceFault);
+    verifyRunHasNoLeak(run, commandLine.join(u' ').toUtf8());
     return run;
 }
 
 /// Fails the test if the run leaked a password or created a file that other users can access.
-void LeakScene::checkRun(const TracedRun &run, const QByteArray &call) const
+void PasswordLeakChecker::verifyRunHasNoLeak(const TracedRun &run,
+                                             const QByteArray &commandLineText) const
 {
-    QVERIFY2(!holdsSecret(run.out, m_encodedPasswords), call.constData());
-    QVERIFY2(!holdsSecret(run.err, m_encodedPasswords), (call + '\n' + run.err).constData());
-    for (const QByteArray &start : run.execCalls)
-        QVERIFY2(!holdsSecret(start, m_encodedPasswords), start.constData());
-    for (const QByteArray &write : run.writes) {
+    QVERIFY2(!containsPassword(run.out, m_encodedPasswords), commandLineText.constData());
+    QVERIFY2(!containsPassword(run.err, m_encodedPasswords),
+             (commandLineText + '\n' + run.err).constData());
+    for (const QByteArray &execCall : run.execCalls)
+        QVERIFY2(!containsPassword(execCall, m_encodedPasswords), execCall.constData());
+    for (const QByteArray &writeCall : run.writes) {
         static const QRegularExpression pathPattern(u"write[v64]*\\(\\d+<([^>]*)>"_s);
-        static const QRegularExpression temporarySuffix(
+        static const QRegularExpression temporarySuffixPattern(
             u"(\\.das-setup-new|\\.tmp|\\.[A-Za-z]{6})$"_s);
-        QString file = pathPattern.match(QString::fromUtf8(write)).captured(1);
-        file.remove(temporarySuffix).remove(m_outputFolder.path() + u'/');
-        QVERIFY2(!holdsSecret(write, m_encodedPasswords) || mayContainPassword(file),
-                 write.constData());
+        QString file = pathPattern.match(QString::fromUtf8(writeCall)).captured(1);
+        file.remove(temporarySuffixPattern).remove(m_outputFolder.path() + u'/');
+        QVERIFY2(!containsPassword(writeCall, m_encodedPasswords) || mayContainPassword(file),
+                 writeCall.constData());
     }
     QVERIFY2(run.insecureFileCreations.isEmpty(), run.insecureFileCreations.value(0).constData());
 }
 
-void LeakScene::checkFiles() const
+void PasswordLeakChecker::checkFiles() const
 {
-    for (const SecretFile &file : filesWithSecret(m_outputFolder.path(), m_encodedPasswords)) {
+    for (const FileWithPassword &file :
+         findFilesWithPassword(m_outputFolder.path(), m_encodedPasswords)) {
         const QByteArray name = file.path.toUtf8();
         QVERIFY2(mayContainPassword(file.path), name.constData());
         QVERIFY2((file.mode & 0077) == 0 || file.isInPrivateFolder, name.constData());

@@ -9,10 +9,10 @@
 namespace das::test {
 
 /// Test passwords that consist of a unique marker surrounded by characters that need escaping.
-struct PlantedPasswords {
+struct TestPasswords {
     QString name; ///< The name of the secrets file that contains these passwords.
-    QByteArray mysqlMarker;
-    QByteArray svnMarker;
+    QByteArray mysqlPasswordMarker;
+    QByteArray svnPasswordMarker;
 
     QString mysql() const;
     QString svn() const;
@@ -23,14 +23,14 @@ enum class PasswordSource : quint8 { None, File, Environment, FromKeyring };
 
 /// Runs das-setup with known passwords and searches for them in its output, in the files that it
 /// writes, and in the arguments and environments of the programs that it starts.
-class LeakScene {
+class PasswordLeakChecker {
 public:
-    explicit LeakScene(QString program);
+    explicit PasswordLeakChecker(QString program);
 
-    static const PlantedPasswords kOld;
-    static const PlantedPasswords kNew;
+    static const TestPasswords kOldPasswords;
+    static const TestPasswords kNewPasswords;
     /// The passwords for tests in which a configuration file cannot represent the password.
-    static const PlantedPasswords kUnwritable;
+    static const TestPasswords kUnencodablePasswords;
 
     /// Returns a path in the folder that das-setup writes to and that checkFiles() searches.
     QString path(const QString &name) const { return m_outputFolder.filePath(name); }
@@ -38,19 +38,20 @@ public:
     /// "programs" comes first in PATH.
     QString inputPath(const QString &name) const { return m_inputFolder.filePath(name); }
     KeyringSession &session() { return m_session; }
-    const QSet<QString> &verbs() const { return m_testedCommands; }
+    const QSet<QString> &testedCommands() const { return m_testedCommands; }
 
-    /// Runs das-setup and fails the test if a password leaks. `inject` is an optional fault for
-    /// strace to inject (see runTraced()).
+    /// Runs das-setup and fails the test if a password leaks. `straceFault` is an optional fault
+    /// for strace to inject (see runTraced()).
     TracedRun run(const QStringList &arguments, PasswordSource source = PasswordSource::None,
-                  const PlantedPasswords &testPasswords = kOld, const QString &inject = {});
+                  const TestPasswords &testPasswords = kOldPasswords,
+                  const QString &straceFault = {});
     /// Fails the test if a password is in an unexpected file, or in a file that others can read.
     void checkFiles() const;
 
 private:
     QProcessEnvironment environmentWith(PasswordSource source,
-                                        const PlantedPasswords &testPasswords) const;
-    void checkRun(const TracedRun &run, const QByteArray &call) const;
+                                        const TestPasswords &testPasswords) const;
+    void verifyRunHasNoLeak(const TracedRun &run, const QByteArray &commandLineText) const;
 
     QString m_program;
     QList<QByteArray> m_encodedPasswords; ///< The encoded forms of all test passwords.

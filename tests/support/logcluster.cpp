@@ -21,7 +21,7 @@ const QString kSparkLogger =
 const QString kStartupFinalizerLogger =
     QStringLiteral("org.wso2.carbon.core.internal.StartupFinalizerServiceComponent");
 
-QString bracketed(const QString &address)
+QString withHostInBrackets(const QString &address)
 {
     return u'[' + address.section(u':', 0, 0) + u"]:"_s + address.section(u':', 1);
 }
@@ -41,8 +41,8 @@ LogCluster::LogCluster(const ClusterPlan &plan) : m_plan(plan) {}
 void LogCluster::start(const QString &name)
 {
     const NodePlan node = *m_plan.node(name);
-    m_memberIds[name] = u"id-%1-%2"_s.arg(name).arg(++m_startCount);
-    const QStringList otherRunningNodes = runningNodesOnSameNetwork(name);
+    m_memberIdByNodeId[name] = u"id-%1-%2"_s.arg(name).arg(++m_nodeStartCount);
+    const QStringList reachableNodes = runningNodesOnSameNetwork(name);
     m_runningNodes.append(name);
     add(name, u"INFO"_s, u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
         u"Starting WSO2 Carbon..."_s);
@@ -57,17 +57,17 @@ void LogCluster::start(const QString &name)
     add(name, u"INFO"_s, kHazelcastLogger,
         u"Local member: [%1] - Host:%2, Remote Host:null, Port: %3, HTTP:9763, HTTPS:9443, "
         "Domain: %4, Sub-domain:worker, Active:true"_s.arg(
-            m_memberIds[name], node.ip, QString::number(node.port), m_plan.cluster.domain));
-    for (const QString &other : otherRunningNodes)
-        logMembershipChange(other, name, u"joined"_s);
-    if (otherRunningNodes.isEmpty())
+            m_memberIdByNodeId[name], node.ip, QString::number(node.port), m_plan.cluster.domain));
+    for (const QString &peerNode : reachableNodes)
+        logMembershipChange(peerNode, name, u"joined"_s);
+    if (reachableNodes.isEmpty())
         electCoordinator(name);
     add(name, u"INFO"_s, kHazelcastLogger, u"Cluster initialization completed"_s);
-    const QString leader = otherRunningNodes.isEmpty() ? name : otherRunningNodes.first();
+    const QString leader = reachableNodes.isEmpty() ? name : reachableNodes.first();
     add(name, u"INFO"_s, kClusterManagerLogger,
         u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This member = Member "
-        "%1 this , current leader = Member %2"_s.arg(bracketed(addressOf(name)),
-                                                     bracketed(addressOf(leader))));
+        "%1 this , current leader = Member %2"_s.arg(withHostInBrackets(addressOf(name)),
+                                                     withHostInBrackets(addressOf(leader))));
     add(name, u"INFO"_s, u"org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl"_s,
         u"Current Node Data Purging: Yes"_s);
     logRoleStartup(node);
@@ -78,9 +78,9 @@ void LogCluster::startAll()
 {
     for (const NodePlan &node : m_plan.nodes)
         start(node.id);
-    const QString committer = m_plan.deploymentSync.autoCommitNode;
+    const QString svnCommitterNodeId = m_plan.deploymentSync.autoCommitNode;
     if (m_plan.deploymentSync.kind == SyncKind::Svn)
-        add(committer, u"INFO"_s,
+        add(svnCommitterNodeId, u"INFO"_s,
             u"org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask"_s,
             u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, tenantDomain='carbon.super', "
             "messageId=message-1}]"_s);
@@ -96,55 +96,55 @@ void LogCluster::stop(const QString &node)
 void LogCluster::kill(const QString &node)
 {
     m_runningNodes.removeOne(node);
-    const QStringList otherRunningNodes = runningNodesOnSameNetwork(node);
-    for (const QString &other : otherRunningNodes)
-        logMembershipChange(other, node, u"left"_s);
-    if (m_coordinators.removeOne(node) && !otherRunningNodes.isEmpty())
-        electCoordinator(otherRunningNodes.first());
+    const QStringList reachableNodes = runningNodesOnSameNetwork(node);
+    for (const QString &peerNode : reachableNodes)
+        logMembershipChange(peerNode, node, u"left"_s);
+    if (m_coordinatorNodeIds.removeOne(node) && !reachableNodes.isEmpty())
+        electCoordinator(reachableNodes.first());
 }
 
-void LogCluster::split(const QStringList &side)
+void LogCluster::split(const QStringList &isolatedNodes)
 {
-    QStringList rest;
+    QStringList nonIsolatedNodes;
     for (const QString &node : std::as_const(m_runningNodes)) {
-        if (!side.contains(node))
-            rest.append(node);
+        if (!isolatedNodes.contains(node))
+            nonIsolatedNodes.append(node);
     }
-    for (const QString &node : side) {
-        for (const QString &other : rest) {
-            logMembershipChange(node, other, u"left"_s);
-            logMembershipChange(other, node, u"left"_s);
+    for (const QString &node : isolatedNodes) {
+        for (const QString &peerNode : nonIsolatedNodes) {
+            logMembershipChange(node, peerNode, u"left"_s);
+            logMembershipChange(peerNode, node, u"left"_s);
         }
         m_networkIdByNode[node] = 1;
     }
-    if (!m_coordinators.contains(side.first()))
-        electCoordinator(side.first());
+    if (!m_coordinatorNodeIds.contains(isolatedNodes.first()))
+        electCoordinator(isolatedNodes.first());
 }
 
 void LogCluster::add(const QString &node, const QString &level, const QString &logger,
                      const QString &message)
 {
-    m_logs[node] += logLine(nextTimestamp(), level, logger, message);
+    m_logByNodeId[node] += logLine(nextTimestamp(), level, logger, message);
 }
 
 void LogCluster::replace(const QString &node, const QByteArray &before, const QByteArray &after)
 {
-    if (!m_logs[node].contains(before))
+    if (!m_logByNodeId[node].contains(before))
         qFatal("the log of %s holds no %s", qPrintable(node), before.constData());
-    m_logs[node].replace(before, after);
+    m_logByNodeId[node].replace(before, after);
 }
 
 QList<Result<LogFacts>> LogCluster::parsedLogs() const
 {
     QList<Result<LogFacts>> nodes;
     for (const NodePlan &node : m_plan.nodes) {
-        if (!m_logs.contains(node.id)) {
+        if (!m_logByNodeId.contains(node.id)) {
             nodes.append(fail(u"none"_s));
             continue;
         }
         NodeLog log;
         log.beginFile(node.id + u".log"_s);
-        log.feed(m_logs[node.id]);
+        log.feed(m_logByNodeId[node.id]);
         nodes.append(log.facts());
     }
     return nodes;
@@ -156,18 +156,18 @@ QString LogCluster::nextTimestamp()
     return begin.addSecs(++m_elapsedSeconds).toString(u"yyyy-MM-dd HH:mm:ss"_s) + u",007"_s;
 }
 
-void LogCluster::logMembershipChange(const QString &observer, const QString &node,
+void LogCluster::logMembershipChange(const QString &loggingNode, const QString &node,
                                      const QString &event)
 {
-    add(observer, u"INFO"_s, kMembershipLogger,
-        u"Member %1 [%2]: /%3"_s.arg(event, m_memberIds[node], addressOf(node)));
+    add(loggingNode, u"INFO"_s, kMembershipLogger,
+        u"Member %1 [%2]: /%3"_s.arg(event, m_memberIdByNodeId[node], addressOf(node)));
 }
 
 void LogCluster::electCoordinator(const QString &node)
 {
-    m_coordinators.append(node);
+    m_coordinatorNodeIds.append(node);
     add(node, u"INFO"_s, kHazelcastLogger,
-        u"Elected this member [%1] as the Coordinator node"_s.arg(m_memberIds[node]));
+        u"Elected this member [%1] as the Coordinator node"_s.arg(m_memberIdByNodeId[node]));
 }
 
 void LogCluster::logRoleStartup(const NodePlan &node)
@@ -195,12 +195,12 @@ void LogCluster::logRoleStartup(const NodePlan &node)
 
 QStringList LogCluster::runningNodesOnSameNetwork(const QString &node) const
 {
-    QStringList otherRunningNodes;
-    for (const QString &other : m_runningNodes) {
-        if (other != node && m_networkIdByNode.value(other) == m_networkIdByNode.value(node))
-            otherRunningNodes.append(other);
+    QStringList reachableNodes;
+    for (const QString &peerNode : m_runningNodes) {
+        if (peerNode != node && m_networkIdByNode.value(peerNode) == m_networkIdByNode.value(node))
+            reachableNodes.append(peerNode);
     }
-    return otherRunningNodes;
+    return reachableNodes;
 }
 
 QString LogCluster::addressOf(const QString &node) const

@@ -26,38 +26,38 @@ public:
     void startAll();
     void stop(const QString &node); ///< Logs an orderly shutdown of the node.
     void kill(const QString &node); ///< Simulates a crash, which only the other nodes log.
-    /// Simulates a split brain between `side` and the other nodes. Each side logs that the other
-    /// side left, and the nodes in `side` elect a coordinator if needed.
-    void split(const QStringList &side);
+    /// Simulates a split brain between `isolatedNodes` and the other nodes. Each side logs that the
+    /// other side left, and the nodes in `isolatedNodes` elect a coordinator if needed.
+    void split(const QStringList &isolatedNodes);
 
     /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
     void replace(const QString &node, const QByteArray &before, const QByteArray &after);
-    void removeLog(const QString &node) { m_logs.remove(node); }
+    void removeLog(const QString &node) { m_logByNodeId.remove(node); }
     void addToNetwork(const QString &node, int network) { m_networkIdByNode[node] = network; }
 
-    QByteArray log(const QString &node) const { return m_logs.value(node); }
+    QByteArray log(const QString &node) const { return m_logByNodeId.value(node); }
     /// Returns the parsed log of each node in plan order, or an error for a node without a log.
     QList<Result<LogFacts>> parsedLogs() const;
 
 private:
     QString nextTimestamp();
-    void logMembershipChange(const QString &observer, const QString &node, const QString &event);
+    void logMembershipChange(const QString &loggingNode, const QString &node, const QString &event);
     void electCoordinator(const QString &node);
     void logRoleStartup(const NodePlan &node);
     QStringList runningNodesOnSameNetwork(const QString &node) const;
     QString addressOf(const QString &node) const;
 
     ClusterPlan m_plan;
-    QHash<QString, QByteArray> m_logs;
-    QHash<QString, QString> m_memberIds;
+    QHash<QString, QByteArray> m_logByNodeId;
+    QHash<QString, QString> m_memberIdByNodeId;
     QHash<QString, int> m_networkIdByNode;
     QStringList m_runningNodes;
-    QStringList m_coordinators;
+    QStringList m_coordinatorNodeIds;
     bool m_hasActiveReceiver = false;
     int m_elapsedSeconds = 0;
-    int m_startCount = 0;
+    int m_nodeStartCount = 0;
 };
 
 } // namespace das::test

@@ -10,12 +10,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Calls `work` with a root session. Logs a warning and returns false if either step fails.
-bool asRoot(int port, const QString &password, const std::function<bool(MySqlSession &)> &work)
+/// Calls `sessionAction` with a root session. Logs a warning and returns false if either step
+/// fails.
+bool runInRootSession(int port, const QString &password,
+                      const std::function<bool(MySqlSession &)> &sessionAction)
 {
     const ProbeRun run({}, 30s, [](const ProbeReport &) {});
     MySqlSession session(run);
-    if (session.open({u"127.0.0.1"_s, port, u"root"_s, password}) && work(session))
+    if (session.open({u"127.0.0.1"_s, port, u"root"_s, password}) && sessionAction(session))
         return true;
     qWarning("%s", qPrintable(session.errorText()));
     return false;
@@ -25,19 +27,20 @@ bool asRoot(int port, const QString &password, const std::function<bool(MySqlSes
 
 bool MariaDbServer::start(const QStringList &options)
 {
-    const QString data = m_process.path(u"data"_s);
-    const bool isNew = !QFile::exists(data);
+    const QString dataFolder = m_process.path(u"data"_s);
+    const bool isFirstStart = !QFile::exists(dataFolder);
     if (m_port == 0)
         m_port = freePort();
-    if (isNew) {
+    if (isFirstStart) {
         // With --force, the installation works even if the local host name does not resolve.
         runProgram(u"mariadb-install-db"_s,
-                   {u"--no-defaults"_s, u"--force"_s, u"--datadir="_s + data, u"--user=root"_s,
-                    u"--auth-root-authentication-method=normal"_s, u"--skip-test-db"_s});
+                   {u"--no-defaults"_s, u"--force"_s, u"--datadir="_s + dataFolder,
+                    u"--user=root"_s, u"--auth-root-authentication-method=normal"_s,
+                    u"--skip-test-db"_s});
     }
     QStringList arguments{u"--no-defaults"_s,
                           u"--user=root"_s,
-                          u"--datadir="_s + data,
+                          u"--datadir="_s + dataFolder,
                           u"--socket="_s + m_process.path(u"socket"_s),
                           u"--pid-file="_s + m_process.path(u"pid"_s),
                           u"--bind-address=127.0.0.1"_s,
@@ -48,7 +51,7 @@ bool MariaDbServer::start(const QStringList &options)
                           u"--innodb-flush-log-at-trx-commit=0"_s};
     if (!m_process.start(u"mariadbd"_s, arguments + options, m_port))
         return false;
-    return !isNew || asRoot(m_port, {}, [](MySqlSession &session) {
+    return !isFirstStart || runInRootSession(m_port, {}, [](MySqlSession &session) {
         return session
             .query(u"SET PASSWORD = PASSWORD(%1)"_s.arg(
                 session.quoteString(QString::fromLatin1(kRootPassword))))
@@ -69,7 +72,7 @@ QStringList MariaDbServer::tlsOptions()
 
 bool MariaDbServer::execute(const QStringList &statements)
 {
-    return asRoot(m_port, QString::fromLatin1(kRootPassword), [&](MySqlSession &session) {
+    return runInRootSession(m_port, QString::fromLatin1(kRootPassword), [&](MySqlSession &session) {
         return std::ranges::all_of(statements, [&session](const QString &statement) {
             return session.query(statement).has_value();
         });
@@ -79,10 +82,10 @@ bool MariaDbServer::execute(const QStringList &statements)
 QList<QStringList> MariaDbServer::rows(const QString &statement)
 {
     QList<QStringList> rows;
-    asRoot(m_port, QString::fromLatin1(kRootPassword), [&](MySqlSession &session) {
-        const auto answer = session.query(statement);
-        rows = answer.value_or(QList<QStringList>());
-        return answer.has_value();
+    runInRootSession(m_port, QString::fromLatin1(kRootPassword), [&](MySqlSession &session) {
+        const auto queryResult = session.query(statement);
+        rows = queryResult.value_or(QList<QStringList>());
+        return queryResult.has_value();
     });
     return rows;
 }

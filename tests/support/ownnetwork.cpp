@@ -33,14 +33,14 @@ bool enableLoopback()
     ifreq request{};
     std::strcpy(request.ifr_name, "lo");
     request.ifr_flags = IFF_UP | IFF_RUNNING;
-    const bool isUp = ::ioctl(socket, SIOCSIFFLAGS, &request) == 0;
+    const bool isLoopbackUp = ::ioctl(socket, SIOCSIFFLAGS, &request) == 0;
     ::close(socket);
-    return isUp;
+    return isLoopbackUp;
 }
 
 } // namespace
 
-bool OwnNetwork::addAddress(const QByteArray &address)
+bool NetworkSandbox::addAddress(const QByteArray &address)
 {
     const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     static int count = 0;
@@ -49,12 +49,12 @@ bool OwnNetwork::addAddress(const QByteArray &address)
     sockaddr_in socketAddress{.sin_family = AF_INET, .sin_port = 0, .sin_addr = {}, .sin_zero = {}};
     ::inet_pton(AF_INET, address.constData(), &socketAddress.sin_addr);
     std::memcpy(&request.ifr_addr, &socketAddress, sizeof socketAddress);
-    const bool isAdded = ::ioctl(socket, SIOCSIFADDR, &request) == 0;
+    const bool isAddressAdded = ::ioctl(socket, SIOCSIFADDR, &request) == 0;
     ::close(socket);
-    return isAdded;
+    return isAddressAdded;
 }
 
-bool OwnNetwork::enter()
+bool NetworkSandbox::enter()
 {
     if (::unshare(CLONE_NEWNS | CLONE_NEWNET) != 0 ||
         ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !enableLoopback())
@@ -64,41 +64,42 @@ bool OwnNetwork::enter()
         ::mount("none", "/run/systemd", "tmpfs", 0, nullptr) != 0)
         return false;
     setHosts({});
-    setResolver({});
+    writeResolvConf({});
     write(m_folder.filePath(u"nsswitch.conf"_s), "hosts: files dns\n");
     return mountOverEtc(u"hosts"_s) && mountOverEtc(u"resolv.conf"_s) &&
            mountOverEtc(u"nsswitch.conf"_s);
 }
 
 /// Bind-mounts the private file `name` over the file with the same name in /etc.
-bool OwnNetwork::mountOverEtc(const QString &name) const
+bool NetworkSandbox::mountOverEtc(const QString &name) const
 {
     const QByteArray privateFile = m_folder.filePath(name).toLocal8Bit();
     const QByteArray systemFile = "/etc/" + name.toLocal8Bit();
     return ::mount(privateFile.constData(), systemFile.constData(), nullptr, MS_BIND, nullptr) == 0;
 }
 
-bool OwnNetwork::setHome(const QString &folder) const
+bool NetworkSandbox::setHome(const QString &folder) const
 {
-    const passwd *account = ::getpwuid(::geteuid());
+    const passwd *currentUser = ::getpwuid(::geteuid());
     QFile passwdFile(u"/etc/passwd"_s);
-    if (account == nullptr || !passwdFile.open(QIODevice::ReadOnly))
+    if (currentUser == nullptr || !passwdFile.open(QIODevice::ReadOnly))
         return false;
-    const QByteArray home = ':' + QByteArray(account->pw_dir) + ':';
+    const QByteArray homeField = ':' + QByteArray(currentUser->pw_dir) + ':';
     QByteArray text = passwdFile.readAll();
-    const qsizetype line = ('\n' + text).indexOf('\n' + QByteArray(account->pw_name) + ':');
-    const qsizetype at = text.indexOf(home, line);
+    const qsizetype userLineOffset =
+        ('\n' + text).indexOf('\n' + QByteArray(currentUser->pw_name) + ':');
+    const qsizetype homeFieldOffset = text.indexOf(homeField, userLineOffset);
     write(m_folder.filePath(u"passwd"_s),
-          text.replace(at, home.size(), ':' + folder.toLocal8Bit() + ':'));
+          text.replace(homeFieldOffset, homeField.size(), ':' + folder.toLocal8Bit() + ':'));
     return mountOverEtc(u"passwd"_s);
 }
 
-void OwnNetwork::setHosts(const QByteArray &text) const
+void NetworkSandbox::setHosts(const QByteArray &text) const
 {
     write(m_folder.filePath(u"hosts"_s), text);
 }
 
-void OwnNetwork::setResolver(const QByteArray &text) const
+void NetworkSandbox::writeResolvConf(const QByteArray &text) const
 {
     write(m_folder.filePath(u"resolv.conf"_s), text);
 }

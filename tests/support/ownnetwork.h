@@ -7,7 +7,7 @@ namespace das::test {
 
 /// Isolates the calling thread, and threads that it starts later, in new network and mount
 /// namespaces. They have only a loopback interface, a private hosts file and private DNS settings.
-class OwnNetwork {
+class NetworkSandbox {
 public:
     /// Enters the namespaces. Returns false on failure, for example without root privileges.
     bool enter();
@@ -15,7 +15,7 @@ public:
     /// subnet also become local. Returns false on failure.
     static bool addAddress(const QByteArray &address);
     void setHosts(const QByteArray &text) const;
-    void setResolver(const QByteArray &text) const;
+    void writeResolvConf(const QByteArray &text) const;
     /// Sets the current user's home folder in a private /etc/passwd, because SSH ignores HOME.
     /// Returns false on failure.
     bool setHome(const QString &folder) const;

@@ -25,14 +25,14 @@ bool mountAt(const QString &mountPoint, const char *type, const QByteArray &opti
 
 } // namespace
 
-OwnSystemd::~OwnSystemd()
+SystemdContainer::~SystemdContainer()
 {
     powerOff();
     for (const QString &mountPoint : {u"root"_s, u"groups"_s, QString()})
         ::umount2(qPrintable(m_folder.filePath(mountPoint)), MNT_DETACH);
 }
 
-bool OwnSystemd::prepare()
+bool SystemdContainer::prepare()
 {
     const QString folder = m_folder.path();
     if (::unshare(CLONE_NEWNS) != 0 ||
@@ -42,61 +42,64 @@ bool OwnSystemd::prepare()
         !mountAt(folder + u"/root"_s, "overlay",
                  u"lowerdir=/,upperdir=%1/changes,workdir=%1/work"_s.arg(folder).toUtf8()))
         return false;
-    QDir units(path(u"/lib/systemd/system"_s));
-    for (const QString &wantsFolder : units.entryList({u"*.wants"_s}))
-        QDir(units.filePath(wantsFolder)).removeRecursively();
-    const QString localUnits = path(u"/etc/systemd/system"_s);
-    return QDir(localUnits).removeRecursively() && QDir().mkpath(localUnits);
+    QDir systemUnitFolder(path(u"/lib/systemd/system"_s));
+    for (const QString &enabledUnitsFolder : systemUnitFolder.entryList({u"*.wants"_s}))
+        QDir(systemUnitFolder.filePath(enabledUnitsFolder)).removeRecursively();
+    const QString localUnitFolder = path(u"/etc/systemd/system"_s);
+    return QDir(localUnitFolder).removeRecursively() && QDir().mkpath(localUnitFolder);
 }
 
-bool OwnSystemd::boot()
+bool SystemdContainer::boot()
 {
     // Give the container its own cgroup, because systemd creates its cgroups below the one in which
     // it starts.
-    const QString group = m_folder.filePath(u"groups/"_s + QFileInfo(m_folder.path()).fileName());
-    if (!QDir().mkpath(group))
+    const QString controlGroup =
+        m_folder.filePath(u"groups/"_s + QFileInfo(m_folder.path()).fileName());
+    if (!QDir().mkpath(controlGroup))
         return false;
     m_process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
     m_process.setStandardOutputFile(m_folder.filePath(u"console"_s));
     m_process.setProcessChannelMode(QProcess::MergedChannels);
-    m_process.start(u"sh"_s,
-                    {u"-c"_s,
-                     u"echo $$ >\"$1/cgroup.procs\" && exec unshare --mount --pid --fork "
-                     "--kill-child --net --uts --ipc --cgroup sh \"$2\" \"$3\""_s,
-                     u"sh"_s, group, testFolder() + u"/support/ownsystemd.sh"_s, m_folder.path()});
+    m_process.start(u"sh"_s, {u"-c"_s,
+                              u"echo $$ >\"$1/cgroup.procs\" && exec unshare --mount --pid --fork "
+                              "--kill-child --net --uts --ipc --cgroup sh \"$2\" \"$3\""_s,
+                              u"sh"_s, controlGroup, testFolder() + u"/support/ownsystemd.sh"_s,
+                              m_folder.path()});
     const QString parent = QString::number(m_process.processId());
     return QTest::qWaitFor(
         [&] {
-            m_pid = QString::fromLatin1(
-                        readFile(u"/proc/%1/task/%1/children"_s.arg(parent)).value_or(QByteArray()))
-                        .trimmed();
+            m_systemdPid =
+                QString::fromLatin1(
+                    readFile(u"/proc/%1/task/%1/children"_s.arg(parent)).value_or(QByteArray()))
+                    .trimmed();
             return run({u"systemctl"_s, u"is-system-running"_s}) == "running\n"_L1;
         },
         20'000);
 }
 
-void OwnSystemd::powerOff()
+void SystemdContainer::powerOff()
 {
-    if (!m_pid.isEmpty())
-        ::kill(m_pid.toInt(), SIGKILL); // Killing the init process ends the whole container.
+    if (!m_systemdPid.isEmpty())
+        ::kill(m_systemdPid.toInt(), SIGKILL); // Killing the init process ends the whole container.
     m_process.waitForFinished();
-    m_pid.clear();
+    m_systemdPid.clear();
     // Remove the remaining control groups, or the next boot would reuse them.
-    for (const QFileInfo &group :
+    for (const QFileInfo &controlGroup :
          QDir(m_folder.filePath(u"groups"_s))
              .entryInfoList({QFileInfo(m_folder.path()).fileName()}, QDir::Dirs))
         QProcess::execute(u"find"_s,
-                          {group.filePath(), u"-depth"_s, u"-type"_s, u"d"_s, u"-delete"_s});
+                          {controlGroup.filePath(), u"-depth"_s, u"-type"_s, u"d"_s, u"-delete"_s});
 }
 
-QString OwnSystemd::run(const QStringList &command, int *exitCode) const
+QString SystemdContainer::run(const QStringList &command, int *exitCode) const
 {
-    if (m_pid.isEmpty())
+    if (m_systemdPid.isEmpty())
         return {};
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(u"nsenter"_s,
-                  QStringList{u"--target"_s, m_pid, u"--all"_s, u"--root"_s, u"--wd"_s} + command);
+                  QStringList{u"--target"_s, m_systemdPid, u"--all"_s, u"--root"_s, u"--wd"_s} +
+                      command);
     process.waitForFinished();
     if (exitCode != nullptr)
         *exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;

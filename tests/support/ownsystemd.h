@@ -7,9 +7,9 @@ namespace das::test {
 
 /// A container that boots systemd on a private overlay of this computer's file system. None of this
 /// computer's services are enabled in the container.
-class OwnSystemd {
+class SystemdContainer {
 public:
-    ~OwnSystemd();
+    ~SystemdContainer();
 
     /// Mounts the container's file system, which only the calling thread can see. Returns false on
     /// failure, for example without root privileges.
@@ -30,7 +30,8 @@ public:
 private:
     QTemporaryDir m_folder;
     QProcess m_process;
-    QString m_pid; ///< The process ID of the container's systemd; empty if it is not running.
+    QString
+        m_systemdPid; ///< The process ID of the container's systemd; empty if it is not running.
 };
 
 } // namespace das::test

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Boots systemd with $1/root as its root folder. OwnSystemd::boot() runs this script in new namespaces.
+# Boots systemd with $1/root as its root folder. SystemdContainer::boot() runs this script in new
+# namespaces.
 set -e
 root=$1/root
 mount -t proc proc "$root/proc"

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool runScript(const QStringList &arguments, QByteArray *output = nullptr)
+bool runPackZipScript(const QStringList &arguments, QByteArray *output = nullptr)
 {
     QProcess python;
     python.setProcessChannelMode(QProcess::ForwardedErrorChannel);
@@ -26,7 +26,7 @@ bool runScript(const QStringList &arguments, QByteArray *output = nullptr)
     return hasSucceeded;
 }
 
-QStringList namesIn(const QJsonValue &value)
+QStringList toStringList(const QJsonValue &value)
 {
     QStringList names;
     for (const QJsonValue &name : value.toArray())
@@ -39,17 +39,18 @@ QStringList namesIn(const QJsonValue &value)
 bool makePackZip(const QString &path, const QStringList &options)
 {
     const QTemporaryDir folder;
-    const Result<QString> sample = writeSamplePack(folder.path());
-    return sample && runScript(QStringList{u"make"_s, *sample, path} + options);
+    const Result<QString> samplePackPath = writeSamplePack(folder.path());
+    return samplePackPath &&
+           runPackZipScript(QStringList{u"make"_s, *samplePackPath, path} + options);
 }
 
 ZipDifference compareZips(const QString &source, const QString &result)
 {
     QByteArray output;
-    if (!runScript({u"compare"_s, source, result}, &output))
+    if (!runPackZipScript({u"compare"_s, source, result}, &output))
         return {};
     const QJsonObject object = QJsonDocument::fromJson(output).object();
-    return {namesIn(object[u"differing"_s]), namesIn(object[u"new"_s]),
+    return {toStringList(object[u"differing"_s]), toStringList(object[u"new"_s]),
             object[u"restSame"_s].toBool()};
 }
 

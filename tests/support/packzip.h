@@ -12,8 +12,8 @@ bool makePackZip(const QString &path, const QStringList &options);
 /// The differences between two zip files, according to Python's zipfile module.
 struct ZipDifference {
     /// The names of the source zip's entries whose attributes or compressed bytes changed.
-    QStringList differing;
-    QStringList added;
+    QStringList changedEntryNames;
+    QStringList addedEntryNames;
     /// True if the order of the entries and the archive comment are unchanged.
     bool hasSameOrderAndComment = false;
 };

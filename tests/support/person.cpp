@@ -12,9 +12,9 @@ using namespace Qt::StringLiterals;
 QMap<QString, QByteArray> filesIn(const QString &folder)
 {
     QMap<QString, QByteArray> files;
-    QDirIterator found(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
-    while (found.hasNext()) {
-        QFile file(found.next());
+    QDirIterator fileIterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+    while (fileIterator.hasNext()) {
+        QFile file(fileIterator.next());
         if (file.open(QIODevice::ReadOnly))
             files.insert(QDir(folder).relativeFilePath(file.fileName()), file.readAll());
     }
@@ -81,11 +81,11 @@ void SimulatedUser::continueTo(const QString &step)
     QCOMPARE(m_driver.step(), step);
 }
 
-void SimulatedUser::clickAt(QWidget *widget, const QPoint &place)
+void SimulatedUser::clickAt(QWidget *widget, const QPoint &clickPosition)
 {
     QVERIFY2(widget->isVisible() && widget->isEnabled(), qPrintable(widget->objectName()));
     QTest::mouseClick(widget->window()->windowHandle(), Qt::LeftButton, {},
-                      widget->mapTo(widget->window(), place));
+                      widget->mapTo(widget->window(), clickPosition));
 }
 
 } // namespace das::test

@@ -39,7 +39,7 @@ public:
     void continueTo(const QString &step);
 
 private:
-    void clickAt(QWidget *widget, const QPoint &place);
+    void clickAt(QWidget *widget, const QPoint &clickPosition);
 
     QTemporaryDir m_folder;
     WizardDriver m_driver;

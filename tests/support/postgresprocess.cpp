@@ -13,24 +13,25 @@ namespace {
 
 /// Returns the path of a PostgreSQL program. Debian installs these in a versioned folder, not in
 /// PATH.
-QString serverProgram(const QString &name)
+QString postgresProgramPath(const QString &name)
 {
-    const QDir versions(u"/usr/lib/postgresql"_s);
-    const QStringList found =
-        versions.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
-    return found.isEmpty() ? findProgram(name)
-                           : versions.filePath(found.first() + u"/bin/"_s + name);
+    const QDir versionsFolder(u"/usr/lib/postgresql"_s);
+    const QStringList versionNames =
+        versionsFolder.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
+    return versionNames.isEmpty()
+               ? findProgram(name)
+               : versionsFolder.filePath(versionNames.first() + u"/bin/"_s + name);
 }
 
 /// Returns the command line for a server program. PostgreSQL refuses to run as root, so root runs
 /// it as the user "nobody". The program is still killed when the test process ends.
 QStringList serverCommandLine(const QString &program, const QStringList &arguments)
 {
-    const QStringList call = QStringList(serverProgram(program)) + arguments;
-    return ::geteuid() != 0 ? call
+    const QStringList commandLine = QStringList(postgresProgramPath(program)) + arguments;
+    return ::geteuid() != 0 ? commandLine
                             : QStringList{u"setpriv"_s, u"--reuid=nobody"_s, u"--regid=nogroup"_s,
                                           u"--clear-groups"_s, u"--pdeathsig=KILL"_s} +
-                                  call;
+                                  commandLine;
 }
 
 void chownToNobody(const QString &path)
@@ -44,7 +45,7 @@ void chownToNobody(const QString &path)
 
 bool PostgresProcess::isInstalled()
 {
-    return QFile::exists(serverProgram(u"initdb"_s)) && !findProgram(u"psql"_s).isEmpty();
+    return QFile::exists(postgresProgramPath(u"initdb"_s)) && !findProgram(u"psql"_s).isEmpty();
 }
 
 bool PostgresProcess::start(const QStringList &options)

@@ -7,10 +7,10 @@ namespace das::test {
 /// Runs the connection test `task` synchronously and returns the reports of its checks. Checks that
 /// did not run are reported as skipped.
 inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
-                                       std::chrono::milliseconds budget = std::chrono::seconds(10))
+                                       std::chrono::milliseconds timeout = std::chrono::seconds(10))
 {
     QList<ProbeReport> reports;
-    ProbeRun run(task, budget, [&reports](const ProbeReport &report) { reports.append(report); });
+    ProbeRun run(task, timeout, [&reports](const ProbeReport &report) { reports.append(report); });
     task.run(run);
     run.skipRemainingChecks(QStringLiteral("Not tested"));
     return reports;

@@ -10,13 +10,14 @@ namespace das::test {
 
 namespace {
 
-QString generatedFile(const QString &name)
+QString generatedDocPath(const QString &name)
 {
     return QStringLiteral(DAS_DOCS_DIR "/") + name;
 }
 
 /// Runs a shell and returns its output lines. On an error, returns the error text as the only item.
-QStringList shellOutputLines(const QString &shell, const QStringList &arguments, const QString &folder = {})
+QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
+                             const QString &folder = {})
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -35,7 +36,7 @@ QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
 
 QString manPage(const QString &name)
 {
-    QFile file(generatedFile(name + u".1"_s));
+    QFile file(generatedDocPath(name + u".1"_s));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no man page of %s", qPrintable(name));
     return QString::fromUtf8(file.readAll())
@@ -48,14 +49,14 @@ QString manSection(const QString &source, const QString &title)
     const qsizetype start = source.indexOf(title);
     if (start < 0)
         return {};
-    const QString level = title.left(4); // The heading macro, ".SH " or ".SS ".
-    const qsizetype end =
-        source.indexOf(QRegularExpression(level == u".SS "_s ? u"\n\\.S[SH] "_s : u"\n\\.SH "_s),
-                       start + title.size());
+    const QString headingMacro = title.left(4); // The heading macro, ".SH " or ".SS ".
+    const qsizetype end = source.indexOf(
+        QRegularExpression(headingMacro == u".SS "_s ? u"\n\\.S[SH] "_s : u"\n\\.SH "_s),
+        start + title.size());
     return source.mid(start, end < 0 ? -1 : end - start);
 }
 
-QSet<QString> optionsIn(const QString &text)
+QSet<QString> longOptionsIn(const QString &text)
 {
     static const QRegularExpression option(u"(?<![\\w-])--[a-z][a-z-]*"_s);
     QSet<QString> options;
@@ -64,15 +65,15 @@ QSet<QString> optionsIn(const QString &text)
     return options;
 }
 
-QSet<QString> optionsOf(const Command &command)
+QSet<QString> longOptionsOf(const Command &command)
 {
     QSet<QString> names;
     for (const CommandOption &option : command.options)
-        names += optionsIn(option.name);
+        names += longOptionsIn(option.name);
     return names;
 }
 
-QStringList completedByBash(const QStringList &line, const QString &folder)
+QStringList bashCompletions(const QStringList &commandWords, const QString &folder)
 {
     const QString script = uR"(
         compopt() { :; }
@@ -83,25 +84,27 @@ QStringList completedByBash(const QStringList &line, const QString &folder)
         function=${function#*-F }
         ${function% *} "$1" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
         printf '%s\n' "${COMPREPLY[@]}")"_s;
-    return shellOutputLines(u"bash"_s,
-                   QStringList{u"--norc"_s, u"-c"_s, script, generatedFile(line.first())} + line,
-                   folder);
+    return shellOutputLines(
+        u"bash"_s,
+        QStringList{u"--norc"_s, u"-c"_s, script, generatedDocPath(commandWords.first())} +
+            commandWords,
+        folder);
 }
 
-QStringList completedByFish(const QStringList &line, const QString &folder)
+QStringList fishCompletions(const QStringList &commandWords, const QString &folder)
 {
-    const QString file = generatedFile(line.first() + u".fish"_s);
+    const QString file = generatedDocPath(commandWords.first() + u".fish"_s);
     QStringList completions =
         shellOutputLines(u"fish"_s,
                          {u"--no-config"_s, u"-c"_s, u"source $argv[1]; complete -C $argv[2]"_s,
-                          file, line.join(u' ')},
+                          file, commandWords.join(u' ')},
                          folder);
     for (QString &completion : completions)
         completion = completion.section(u'\t', 0, 0);
     return completions;
 }
 
-QStringList completedByZsh(const QStringList &line, const QString &folder)
+QStringList zshCompletions(const QStringList &commandWords, const QString &folder)
 {
     // Zsh completes only in an interactive shell, so the script types into one on a
     // pseudo-terminal. There, compadd is wrapped to print the words that match.
@@ -129,8 +132,8 @@ QStringList completedByZsh(const QStringList &line, const QString &folder)
         zpty -d shell
         print -rl -- ${(ou)${(M)${(f)output//$'\r'}:#OFFER *}#OFFER })"_s;
     return shellOutputLines(
-        u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedFile({}), line.join(u' ')},
-                   folder);
+        u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedDocPath({}), commandWords.join(u' ')},
+        folder);
 }
 
 } // namespace das::test

@@ -15,18 +15,19 @@ QString manPage(const QString &name);
 QString manSection(const QString &source, const QString &title);
 
 /// Returns the long options, such as "--out", that occur in `text`.
-QSet<QString> optionsIn(const QString &text);
+QSet<QString> longOptionsIn(const QString &text);
 
 /// Returns the long options that `command` accepts.
-QSet<QString> optionsOf(const Command &command);
+QSet<QString> longOptionsOf(const Command &command);
 
-/// Returns bash's tab completions for the last word of `line`, whose first word is the program.
-/// The shell runs in `folder`. Pass "=" as a word of its own.
-QStringList completedByBash(const QStringList &line, const QString &folder = {});
-/// Returns fish's tab completions for the last word of `line`. The shell runs in `folder`.
-QStringList completedByFish(const QStringList &line, const QString &folder = {});
-/// Returns zsh's tab completions for the last word of `line`, sorted and without the text up to the
-/// last "=" or ",". The shell runs in `folder`.
-QStringList completedByZsh(const QStringList &line, const QString &folder = {});
+/// Returns bash's tab completions for the last of `commandWords`; the first word is the program.
+/// The shell runs in `folder`. Split "--out=x" into the three words "--out", "=" and "x", as bash
+/// does.
+QStringList bashCompletions(const QStringList &commandWords, const QString &folder = {});
+/// Returns fish's tab completions for the last word of `commandWords`. The shell runs in `folder`.
+QStringList fishCompletions(const QStringList &commandWords, const QString &folder = {});
+/// Returns zsh's sorted tab completions for the last of `commandWords`. For a word such as
+/// "--out=x", only the part after the last "=" or "," is returned. The shell runs in `folder`.
+QStringList zshCompletions(const QStringList &commandWords, const QString &folder = {});
 
 } // namespace das::test

@@ -4,8 +4,10 @@
 
 namespace das::test {
 
-inline constexpr QChar kPseudoBegin(0x27E6); ///< The opening bracket ⟦ of a pseudo-translation.
-inline constexpr QChar kPseudoEnd(0x27E7);   ///< The closing bracket ⟧ of a pseudo-translation.
+inline constexpr QChar
+    kPseudoOpeningBracket(0x27E6); ///< The opening bracket ⟦ of a pseudo-translation.
+inline constexpr QChar
+    kPseudoClosingBracket(0x27E7); ///< The closing bracket ⟧ of a pseudo-translation.
 
 /// A pseudo-localization translator. It wraps each of the program's texts in ⟦ and ⟧ and makes it a
 /// third longer, like German. A visible text without these brackets is not translatable.
@@ -24,8 +26,8 @@ public:
             return {};
         const qsizetype ellipsisLength = text.endsWith(QStringLiteral("...")) ? 3 : 0;
         const QString padding(text.trimmed().size() / 3, u'~');
-        return kPseudoBegin + text.chopped(ellipsisLength) + padding + kPseudoEnd +
-               text.last(ellipsisLength);
+        return kPseudoOpeningBracket + text.chopped(ellipsisLength) + padding +
+               kPseudoClosingBracket + text.last(ellipsisLength);
     }
 };
 

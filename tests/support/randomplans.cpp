@@ -16,8 +16,8 @@ public:
     explicit RandomChooser(QRandomGenerator &random) : m_random(random) {}
 
     int randomIndex(qsizetype end) { return m_random.bounded(int(end)); }
-    bool hasChanceOneIn(int count) { return randomIndex(count) == 0; }
-    QString pick(const QStringList &texts) { return texts[randomIndex(texts.size())]; }
+    bool isTrueOneTimeIn(int count) { return randomIndex(count) == 0; }
+    QString pickOneOf(const QStringList &texts) { return texts[randomIndex(texts.size())]; }
 
 private:
     QRandomGenerator &m_random;
@@ -28,15 +28,16 @@ private:
 QString randomCustomUrl(const DatabaseType &type, RandomChooser &chooser)
 {
     if (type.name == "mysql"_L1)
-        return chooser.pick(
+        return chooser.pickOneOf(
             {u"jdbc:mysql:loadbalance://db1:3306,db2:3307/{database}?useSSL=false"_s,
              u"jdbc:mysql:replication://db1,db2/{database}"_s});
     if (type.name == "postgresql"_L1)
         return {};
     if (type.name == "oracle"_L1)
-        return chooser.pick({u"jdbc:oracle:thin:@DASPROD"_s, u"jdbc:oracle:oci:@DASPROD"_s,
-                             u"jdbc:oracle:thin:@(DESCRIPTION=(ADDRESS=(PROTOCOL=TCP)(HOST=ora1)"
-                             "(PORT=1522))(CONNECT_DATA=(SERVICE_NAME=das)))"_s});
+        return chooser.pickOneOf(
+            {u"jdbc:oracle:thin:@DASPROD"_s, u"jdbc:oracle:oci:@DASPROD"_s,
+             u"jdbc:oracle:thin:@(DESCRIPTION=(ADDRESS=(PROTOCOL=TCP)(HOST=ora1)"
+             "(PORT=1522))(CONNECT_DATA=(SERVICE_NAME=das)))"_s});
     return u"jdbc:sqlserver://;serverName=sql1;databaseName={database};encrypt=false"_s;
 }
 
@@ -50,46 +51,46 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
     const DatabaseType &type = *connection.type;
     connection.user = type.usesUserAsDatabase
                           ? QString()
-                          : chooser.pick({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
+                          : chooser.pickOneOf({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
     connection.driverClass = type.driverClasses[std::size_t(chooser.randomIndex(2))];
     if (!type.usesUserAsDatabase)
         connection.urlOptions =
-            chooser.pick({type.defaultUrlOptions,
-                          {},
-                          type.name == "sqlserver"_L1 ? u"encrypt=true"_s : u"a=b"_s});
-    connection.url = chooser.hasChanceOneIn(4) ? randomCustomUrl(type, chooser) : QString();
+            chooser.pickOneOf({type.defaultUrlOptions,
+                               {},
+                               type.name == "sqlserver"_L1 ? u"encrypt=true"_s : u"a=b"_s});
+    connection.url = chooser.isTrueOneTimeIn(4) ? randomCustomUrl(type, chooser) : QString();
     if (!connection.url.isEmpty()) {
         connection.urlOptions.clear();
         return connection;
     }
-    connection.host = name + chooser.pick({u".example.com"_s, u"_host"_s, {}});
-    if (chooser.hasChanceOneIn(2))
+    connection.host = name + chooser.pickOneOf({u".example.com"_s, u"_host"_s, {}});
+    if (chooser.isTrueOneTimeIn(2))
         connection.port = 1024 + chooser.randomIndex(60000);
-    if (chooser.hasChanceOneIn(4) && (type.name == "mysql"_L1 || type.name == "postgresql"_L1))
+    if (chooser.isTrueOneTimeIn(4) && (type.name == "mysql"_L1 || type.name == "postgresql"_L1))
         connection.host += u",db2:3307,db3"_s;
-    if (type.name == "sqlserver"_L1 && chooser.hasChanceOneIn(3)) {
+    if (type.name == "sqlserver"_L1 && chooser.isTrueOneTimeIn(3)) {
         connection.port = type.port;
         connection.instance = u"DAS"_s;
     }
     if (type.usesUserAsDatabase)
-        (chooser.hasChanceOneIn(2) ? connection.service : connection.sid) = u"das"_s;
+        (chooser.isTrueOneTimeIn(2) ? connection.service : connection.sid) = u"das"_s;
     return connection;
 }
 
 /// Returns a JDBC URL for a server that is not among the plan's connections.
-QString urlOfUnlistedServer(const QString &host, const QString &database, RandomChooser &chooser)
+QString randomUrlOutsidePlan(const QString &host, const QString &database, RandomChooser &chooser)
 {
     return chooser
-        .pick({u"jdbc:mysql://%1:3306/%2"_s, u"jdbc:mysql://%1:3307/%2?useSSL=false&a=b"_s,
-               u"jdbc:postgresql://%1:5432/%2"_s,
-               u"jdbc:postgresql://%1:5432/%2?currentSchema=apart"_s,
-               u"jdbc:sqlserver://%1:1433;databaseName=%2;encrypt=true"_s,
-               u"jdbc:mysql:loadbalance://%1:3306,db9:3306/%2"_s})
+        .pickOneOf({u"jdbc:mysql://%1:3306/%2"_s, u"jdbc:mysql://%1:3307/%2?useSSL=false&a=b"_s,
+                    u"jdbc:postgresql://%1:5432/%2"_s,
+                    u"jdbc:postgresql://%1:5432/%2?currentSchema=apart"_s,
+                    u"jdbc:sqlserver://%1:1433;databaseName=%2;encrypt=true"_s,
+                    u"jdbc:mysql:loadbalance://%1:3306,db9:3306/%2"_s})
         .arg(host, database);
 }
 
 /// Returns whether several of the plan's databases can be schemas of one database on `connection`.
-bool hasSchemas(const DatabaseConnection &connection)
+bool supportsSchemas(const DatabaseConnection &connection)
 {
     return connection.type->name == "postgresql"_L1 && connection.url.isEmpty();
 }
@@ -102,23 +103,23 @@ void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
         const bool areEventsInHBase =
             databaseInfo.holdsEvents && plan.eventStore.kind == EventStoreKind::HBase;
         if (!databaseInfo.existsInProduct(plan.product) || areEventsInHBase ||
-            (!databaseInfo.isMandatory && chooser.hasChanceOneIn(2)))
+            (!databaseInfo.isMandatory && chooser.isTrueOneTimeIn(2)))
             continue;
-        if (databaseInfo.mayBeEmbedded && chooser.hasChanceOneIn(6)) {
+        if (databaseInfo.mayBeEmbedded && chooser.isTrueOneTimeIn(6)) {
             database.isEmbedded = databaseInfo.isMandatory;
             continue;
         }
         const DatabaseConnection &connection =
             plan.connections[chooser.randomIndex(plan.connections.size())];
         database.connection = connection.name;
-        database.name = chooser.pick(
+        database.name = chooser.pickOneOf(
             {databaseInfo.defaultName, databaseInfo.key + u"_db"_s, u"das-"_s + databaseInfo.key});
-        if (chooser.hasChanceOneIn(4) && !connection.type->usesUserAsDatabase)
+        if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase)
             database.user = databaseInfo.key + u"_rw"_s;
-        if (hasSchemas(connection) && chooser.hasChanceOneIn(3))
+        if (supportsSchemas(connection) && chooser.isTrueOneTimeIn(3))
             database.schema = u"s_"_s + QString(databaseInfo.key).toLower();
-        else if (chooser.hasChanceOneIn(8))
-            database.url = urlOfUnlistedServer(u"apart"_s, database.name, chooser);
+        else if (chooser.isTrueOneTimeIn(8))
+            database.url = randomUrlOutsidePlan(u"apart"_s, database.name, chooser);
     }
 }
 
@@ -126,7 +127,7 @@ void randomizeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
 {
     Database &localRegistry = plan.databases.local;
     localRegistry = Database();
-    localRegistry.isEmbedded = chooser.hasChanceOneIn(5);
+    localRegistry.isEmbedded = chooser.isTrueOneTimeIn(5);
     for (NodePlan &node : plan.nodes)
         node.database = localRegistry.isEmbedded ? QString() : u"local_"_s + node.id;
     if (localRegistry.isEmbedded)
@@ -134,12 +135,12 @@ void randomizeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
     const DatabaseConnection &connection =
         plan.connections[chooser.randomIndex(plan.connections.size())];
     localRegistry.connection = connection.name;
-    if (chooser.hasChanceOneIn(4) && !connection.type->usesUserAsDatabase)
+    if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase)
         localRegistry.user = u"carbon"_s;
-    const bool hasUserPerNode = chooser.hasChanceOneIn(4) && !connection.type->usesUserAsDatabase;
-    const bool hasSchemaPerNode = chooser.hasChanceOneIn(3) && hasSchemas(connection);
-    const bool hasUrlPerNode = chooser.hasChanceOneIn(6);
-    const QString nodeUrlTemplate = urlOfUnlistedServer(u"%1"_s, u"%2"_s, chooser);
+    const bool hasUserPerNode = chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase;
+    const bool hasSchemaPerNode = chooser.isTrueOneTimeIn(3) && supportsSchemas(connection);
+    const bool hasUrlPerNode = chooser.isTrueOneTimeIn(6);
+    const QString nodeUrlTemplate = randomUrlOutsidePlan(u"%1"_s, u"%2"_s, chooser);
     for (NodePlan &node : plan.nodes) {
         if (hasUserPerNode)
             node.databaseUser = node.id + u"_rw"_s;
@@ -156,16 +157,17 @@ Roles randomRoles(RandomChooser &chooser)
 {
     Roles roles;
     for (const Role role : allRoles())
-        roles.setFlag(role, chooser.hasChanceOneIn(2));
+        roles.setFlag(role, chooser.isTrueOneTimeIn(2));
     return roles == Roles() ? Roles(Role::Receiver) : roles;
 }
 
-/// Assigns random roles. The node IDs, and therefore the folder names, contain the role names.
+/// Gives the plan a random number of nodes with random roles. Each node is named after its roles,
+/// for example "receiver-indexer2".
 void randomizeRoles(ClusterPlan &plan, RandomChooser &chooser)
 {
     plan.pattern = Pattern::Custom;
     plan.nodes.resize(2);
-    while (chooser.hasChanceOneIn(3) || plan.nodes.size() < 3)
+    while (chooser.isTrueOneTimeIn(3) || plan.nodes.size() < 3)
         plan.nodes.append(plan.nodes.first());
     bool hasOneRolePerNode = true;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
@@ -180,75 +182,78 @@ void randomizeRoles(ClusterPlan &plan, RandomChooser &chooser)
 
 void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
 {
-    const bool isOneHost = chooser.hasChanceOneIn(8);
+    const bool areAllNodesOnOneHost = chooser.isTrueOneTimeIn(8);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         NodePlan &node = plan.nodes[i];
         node.home = u"/srv/%1/%2"_s.arg(node.id, plan.product);
-        node.ip = u"10.0.0.%1"_s.arg(isOneHost ? 1 : i + 1);
-        node.port = isOneHost ? 4000 + int(i) : (chooser.hasChanceOneIn(4) ? 4100 : 4000);
-        node.portOffset += isOneHost ? int(i) * 10 : (chooser.hasChanceOneIn(4) ? 5 : 0);
+        node.ip = u"10.0.0.%1"_s.arg(areAllNodesOnOneHost ? 1 : i + 1);
+        node.port =
+            areAllNodesOnOneHost ? 4000 + int(i) : (chooser.isTrueOneTimeIn(4) ? 4100 : 4000);
+        node.portOffset +=
+            areAllNodesOnOneHost ? int(i) * 10 : (chooser.isTrueOneTimeIn(4) ? 5 : 0);
         node.hostName =
-            chooser.hasChanceOneIn(4) ? u"das.example.com"_s : node.id + u".example.com"_s;
+            chooser.isTrueOneTimeIn(4) ? u"das.example.com"_s : node.id + u".example.com"_s;
         node.managementHostName = u"mgt."_s + node.hostName;
     }
 }
 
-/// Randomly chooses the role whose nodes are Hazelcast's well-known members, which other nodes
-/// contact to join the cluster. Keeps the default half of the time, and unless at least two but not
-/// all nodes have the role.
-void chooseWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
+/// Picks a random role and makes its nodes Hazelcast's well-known members, which other nodes
+/// contact to join the cluster. Half of the calls leave the plan unchanged. So does a role that
+/// fewer than two nodes or all nodes have.
+void randomizeWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
 {
     const QList<NodePlan> wellKnownNodes =
         plan.nodesWith(allRoles()[chooser.randomIndex(allRoles().size())]);
-    if (chooser.hasChanceOneIn(2) || wellKnownNodes.size() < 2 ||
+    if (chooser.isTrueOneTimeIn(2) || wellKnownNodes.size() < 2 ||
         wellKnownNodes.size() == plan.nodes.size())
         return;
     plan.cluster.wellKnownMembers = *std::ranges::find_if(
         allRoles(), [&](Role role) { return plan.nodesWith(role) == wellKnownNodes; });
 }
 
-/// Chooses the event store. Every product supports HBase, although most sample plans do not use it.
-void chooseEventStore(ClusterPlan &plan, RandomChooser &chooser)
+/// Randomly selects HBase (one time in three) or a relational database as the plan's event store.
+void randomizeEventStore(ClusterPlan &plan, RandomChooser &chooser)
 {
     plan.eventStore = EventStorePlan();
-    if (!chooser.hasChanceOneIn(3)) {
+    if (!chooser.isTrueOneTimeIn(3)) {
         plan.eventStore.kind = EventStoreKind::Database;
         return;
     }
     const bool isDas = plan.product.startsWith("wso2das-"_L1);
     plan.eventStore =
         samplePlan(Pattern::FullyDistributed, isDas ? plan.product : u"wso2das-3.1.0"_s).eventStore;
-    plan.eventStore.zookeeperPort = chooser.pick({u"2181"_s, u"2281"_s}).toInt();
-    plan.eventStore.znodeParent = chooser.pick({kDefaultZnodeParent, u"/hbase-unsecure"_s});
-    if (chooser.hasChanceOneIn(3))
+    plan.eventStore.zookeeperPort = chooser.pickOneOf({u"2181"_s, u"2281"_s}).toInt();
+    plan.eventStore.znodeParent = chooser.pickOneOf({kDefaultZnodeParent, u"/hbase-unsecure"_s});
+    if (chooser.isTrueOneTimeIn(3))
         plan.eventStore.zookeeperQuorum = {u"zk1"_s};
-    if (chooser.hasChanceOneIn(4))
+    if (chooser.isTrueOneTimeIn(4))
         plan.eventStore.hbaseMaster.clear();
 }
 
-void chooseSettings(ClusterPlan &plan, const ProductProfile &profile, RandomChooser &chooser)
+void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
+                              RandomChooser &chooser)
 {
-    plan.cluster.domain = chooser.pick({u"wso2.das.domain"_s, u"a&b <c>"_s, u"orders"_s});
-    plan.cluster.secureVault = chooser.hasChanceOneIn(3);
-    if (chooser.hasChanceOneIn(3))
+    plan.cluster.domain = chooser.pickOneOf({u"wso2.das.domain"_s, u"a&b <c>"_s, u"orders"_s});
+    plan.cluster.secureVault = chooser.isTrueOneTimeIn(3);
+    if (chooser.isTrueOneTimeIn(3))
         plan.deploymentSync = DeploymentSyncPlan();
     else
-        plan.deploymentSync.appendTenantId = chooser.hasChanceOneIn(2);
+        plan.deploymentSync.appendTenantId = chooser.isTrueOneTimeIn(2);
     if (!plan.deploymentSync.autoCommitNode.isEmpty())
         plan.deploymentSync.autoCommitNode = plan.nodes[chooser.randomIndex(plan.nodes.size())].id;
-    if (chooser.hasChanceOneIn(3))
+    if (chooser.isTrueOneTimeIn(3))
         plan.registry.configPath = u"/_system/das"_s;
-    if (chooser.hasChanceOneIn(4))
+    if (chooser.isTrueOneTimeIn(4))
         plan.registry.mount = MountKind::Virtual;
     const auto analyzerCount = plan.nodesWith(Role::Analyzer).size();
     plan.spark = SparkPlan();
     if (analyzerCount > 0) {
-        plan.spark.master = chooser.hasChanceOneIn(5) ? u"spark://spark1:7077"_s : QString();
+        plan.spark.master = chooser.isTrueOneTimeIn(5) ? u"spark://spark1:7077"_s : QString();
         plan.spark.masterCount = 1 + chooser.randomIndex(analyzerCount);
-        plan.spark.symbolicLink = chooser.hasChanceOneIn(3) ? QString() : u"/opt/das link"_s;
+        plan.spark.symbolicLink = chooser.isTrueOneTimeIn(3) ? QString() : u"/opt/das link"_s;
     }
     if (profile.traits.supportsHaPersistence && plan.nodesWith(Role::Receiver).size() >= 2)
-        plan.eventProcessor.persistence = chooser.hasChanceOneIn(2);
+        plan.eventProcessor.persistence = chooser.isTrueOneTimeIn(2);
 }
 
 } // namespace
@@ -261,15 +266,15 @@ ClusterPlan randomPlan(const ProductProfile &profile, QRandomGenerator &random)
     if (pattern == Pattern::Custom)
         randomizeRoles(plan, chooser);
     randomizeNodeHosts(plan, chooser);
-    chooseEventStore(plan, chooser);
+    randomizeEventStore(plan, chooser);
     plan.connections = {randomConnection(u"main"_s, chooser)};
-    while (plan.connections.size() < 3 && chooser.hasChanceOneIn(3))
+    while (plan.connections.size() < 3 && chooser.isTrueOneTimeIn(3))
         plan.connections.append(
             randomConnection(u"server%1"_s.arg(plan.connections.size() + 1), chooser));
     randomizeDatabases(plan, chooser);
     randomizeLocalRegistries(plan, chooser);
-    chooseWellKnownMembers(plan, chooser);
-    chooseSettings(plan, profile, chooser);
+    randomizeWellKnownMembers(plan, chooser);
+    randomizeClusterSettings(plan, profile, chooser);
     return plan;
 }
 

@@ -22,8 +22,9 @@ void unpackSample(const QString &home)
         const PackFile file = **pack->read(name);
         const QString path = home + u'/' + name;
         QDir().mkpath(QFileInfo(path).path());
-        const QFile::Permissions mode =
-            (file.mode & 0100) != 0 ? kPublicFile | QFile::ExeOwner | QFile::ExeGroup : kPublicFile;
+        const QFile::Permissions mode = (file.mode & 0100) != 0
+                                            ? kPublicFileMode | QFile::ExeOwner | QFile::ExeGroup
+                                            : kPublicFileMode;
         if (!writeFile(path, file.bytes, mode))
             qFatal("cannot write %s", qPrintable(path));
     }
@@ -33,12 +34,12 @@ void unpackSample(const QString &home)
 
 ClusterPlan samplePlanWithHomes(const QString &folder)
 {
-    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     for (NodePlan &node : plan.nodes) {
         node.home = folder + u"/homes/"_s + node.id;
         unpackSample(node.home);
     }
-    if (!writeFile(samplePlanFile(folder), planToJson(plan), kPublicFile))
+    if (!writeFile(samplePlanFile(folder), planToJson(plan), kPublicFileMode))
         qFatal("cannot write the plan");
     return plan;
 }

@@ -13,9 +13,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kTimeoutMs = 120'000;
-const QString kAtSpiLauncher = u"/usr/libexec/at-spi-bus-launcher"_s;
+const QString kAtSpiLauncherPath = u"/usr/libexec/at-spi-bus-launcher"_s;
 /// Debian's system Python, which has the AT-SPI bindings.
-const QString kPython = u"/usr/bin/python3"_s;
+const QString kSystemPythonPath = u"/usr/bin/python3"_s;
 
 void stopProcess(QProcess &process)
 {
@@ -41,11 +41,12 @@ QString ScreenReader::missingDependency()
         if (findProgram(program).isEmpty())
             return program;
     }
-    if (!QFile::exists(kAtSpiLauncher))
+    if (!QFile::exists(kAtSpiLauncherPath))
         return u"at-spi2-core"_s;
-    const QString importCheck = u"import gi; gi.require_version('Atspi', '2.0')"_s;
-    return QProcess::execute(kPython, {u"-c"_s, importCheck}) == 0 ? QString()
-                                                                   : u"gir1.2-atspi-2.0"_s;
+    const QString atSpiImportScript = u"import gi; gi.require_version('Atspi', '2.0')"_s;
+    return QProcess::execute(kSystemPythonPath, {u"-c"_s, atSpiImportScript}) == 0
+               ? QString()
+               : u"gir1.2-atspi-2.0"_s;
 }
 
 bool ScreenReader::start()
@@ -53,9 +54,9 @@ bool ScreenReader::start()
     if (!m_session.start() || !startDisplay())
         return false;
     m_atSpiLauncher.setProcessEnvironment(m_environment);
-    m_atSpiLauncher.start(kAtSpiLauncher, {u"--launch-immediately"_s});
+    m_atSpiLauncher.start(kAtSpiLauncherPath, {u"--launch-immediately"_s});
     return m_atSpiLauncher.waitForStarted() &&
-           runVerb({u"sample"_s, u"--out"_s, m_session.path(u"plan"_s)}).exitCode == 0;
+           runCliCommand({u"sample"_s, u"--out"_s, m_session.path(u"plan"_s)}).exitCode == 0;
 }
 
 QJsonDocument ScreenReader::read(const QString &page, const QStringList &arguments)
@@ -67,7 +68,8 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
     QProcess reader;
     reader.setProcessEnvironment(m_environment);
     reader.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    reader.start(kPython, QStringList{testFolder() + u"/support/screenreader.py"_s} + arguments);
+    reader.start(kSystemPythonPath,
+                 QStringList{testFolder() + u"/support/screenreader.py"_s} + arguments);
     reader.waitForFinished(kTimeoutMs);
     stopProcess(wizard);
     return QJsonDocument::fromJson(reader.readAllStandardOutput());

@@ -20,23 +20,25 @@ struct ScriptedCheck {
 
 /// A semaphore with which a test controls the pace of a fake connection test: each permit releases
 /// the result of one check. The fake test can still be cancelled while it waits.
-using Gate = std::shared_ptr<QSemaphore>;
+using ResultSemaphore = std::shared_ptr<QSemaphore>;
 
 /// Returns a fake connection test that reports the results in `script` without opening a
-/// connection. Each result waits for a permit of the semaphore `gate`, unless `gate` is null.
-inline ProbeTask scriptedTask(const QString &probe, const QString &target, const QString &where,
-                              const QList<ScriptedCheck> &script, const Gate &gate = {})
+/// connection. Each result waits for a permit of the semaphore `resultSemaphore`, unless
+/// `resultSemaphore` is null.
+inline ProbeTask scriptedTask(const QString &probe, const QString &target,
+                              const QString &planFieldKey, const QList<ScriptedCheck> &script,
+                              const ResultSemaphore &resultSemaphore = {})
 {
     ProbeTask task;
     task.probe = probe;
     task.target = target;
-    task.where = where;
+    task.where = planFieldKey;
     for (const ScriptedCheck &check : script)
         task.checks.append({check.title.toLower(), check.title});
-    task.run = [script, gate](ProbeRun &run) {
+    task.run = [script, resultSemaphore](ProbeRun &run) {
         for (const ScriptedCheck &check : script) {
             constexpr int kPollIntervalMs = 10;
-            while (gate && !gate->tryAcquire(1, kPollIntervalMs)) {
+            while (resultSemaphore && !resultSemaphore->tryAcquire(1, kPollIntervalMs)) {
                 if (run.remainingMs() == 0)
                     return;
             }
@@ -47,9 +49,11 @@ inline ProbeTask scriptedTask(const QString &probe, const QString &target, const
 }
 
 /// Returns a fake connection test that reports nothing until it times out or is cancelled.
-inline ProbeTask hangingTask(const QString &probe, const QString &target, const QString &where)
+inline ProbeTask hangingTask(const QString &probe, const QString &target,
+                             const QString &planFieldKey)
 {
-    return scriptedTask(probe, target, where, {{QStringLiteral("Answer"), ProbeStatus::Failed}},
+    return scriptedTask(probe, target, planFieldKey,
+                        {{QStringLiteral("Answer"), ProbeStatus::Failed}},
                         std::make_shared<QSemaphore>());
 }
 

@@ -25,10 +25,11 @@ struct ScriptRun {
 ///
 /// The paths contain quotes, spaces and dollar signs to expose quoting errors. The bundle edits a
 /// configuration file and a launcher, and adds a jar.
-struct ScriptHome {
-    static constexpr unsigned kOwner = 1234;
+struct BundleScriptFixture {
+    static constexpr unsigned kOwnerUid = 1234;
 
-    explicit ScriptHome(const QString &parentFolder = QDir::tempPath(), unsigned owner = kOwner)
+    explicit BundleScriptFixture(const QString &parentFolder = QDir::tempPath(),
+                                 unsigned owner = kOwnerUid)
         : folder(parentFolder + QStringLiteral("/das-setup-test-XXXXXX")),
           home(folder.filePath(QStringLiteral("das's \"home\" $HOME"))),
           bundle(folder.filePath(QStringLiteral("bun'dle  x")))
@@ -39,9 +40,10 @@ struct ScriptHome {
         changes.files = {{config, "stock\n", "changed\n", 0644, false, false, {}},
                          {launcher, "#!/bin/sh\n", "#!/bin/sh\n:\n", 0755, false, false, {}},
                          {jar, {}, QByteArray("j\0r", 3), 0644, true, true, {}}};
-        put(home + QStringLiteral("/bin/version.txt"), "WSO2 Data Analytics Server v3.0.0\r\n");
-        put(home + u'/' + config, "stock\n", 0640);
-        put(home + u'/' + launcher, "#!/bin/sh\n", 0755);
+        createFile(home + QStringLiteral("/bin/version.txt"),
+                   "WSO2 Data Analytics Server v3.0.0\r\n");
+        createFile(home + u'/' + config, "stock\n", 0640);
+        createFile(home + u'/' + launcher, "#!/bin/sh\n", 0755);
         setOwner(owner);
         // Allow the owner of the installation folder to enter the temporary folder above it.
         ::chmod(qPrintable(folder.path()), 0755);
@@ -58,9 +60,9 @@ struct ScriptHome {
     }
 
     /// Writes a file and creates its parent folders. Aborts on failure.
-    static void put(const QString &path, const QByteArray &bytes, unsigned mode = 0644)
+    static void createFile(const QString &path, const QByteArray &bytes, unsigned mode = 0644)
     {
-        if (!QDir().mkpath(QFileInfo(path).path()) || !writeFile(path, bytes, kPublicFile) ||
+        if (!QDir().mkpath(QFileInfo(path).path()) || !writeFile(path, bytes, kPublicFileMode) ||
             ::chmod(qPrintable(path), mode) != 0)
             qFatal("cannot write %s", qPrintable(path));
     }
@@ -71,7 +73,7 @@ struct ScriptHome {
         QDir(bundle).removeRecursively();
         const ProductProfile &profile = *profileById(QStringLiteral("wso2das-3.0.0"));
         for (const BundleFile &file : nodeBundle(profile, plan, node, changes))
-            put(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
+            createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
     }
 
     /// Runs the bundle's `script` with the command `shell`. A non-empty `path` replaces PATH.
@@ -86,8 +88,9 @@ struct ScriptHome {
         // Provide an "sh" wrapper, so that the second run also uses the shell under test.
         const qsizetype shellIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
-        put(folder.filePath(QStringLiteral("shell/sh")),
-            "#!/bin/dash\nexec " + shell.mid(shellIndex).join(u' ').toUtf8() + " \"$@\"\n", 0755);
+        createFile(folder.filePath(QStringLiteral("shell/sh")),
+                   "#!/bin/dash\nexec " + shell.mid(shellIndex).join(u' ').toUtf8() + " \"$@\"\n",
+                   0755);
         environment.insert(QStringLiteral("PATH"),
                            path.isEmpty() ? folder.filePath(QStringLiteral("shell:")) +
                                                 environment.value(QStringLiteral("PATH"))

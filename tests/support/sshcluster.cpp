@@ -25,16 +25,16 @@ const QByteArray kInitialHostsFile = "127.0.0.1 localhost\n";
 
 } // namespace
 
-void SshCluster::put(const QString &name, const QByteArray &bytes) const
+void SshCluster::createFile(const QString &name, const QByteArray &bytes) const
 {
     QDir().mkpath(QFileInfo(path(name)).path());
-    if (!writeFile(path(name), bytes, kPublicFile))
+    if (!writeFile(path(name), bytes, kPublicFileMode))
         qFatal("cannot write %s", qPrintable(path(name)));
 }
 
 void SshCluster::chownToServerUser(const QString &folder)
 {
-    const QString owner = QString::fromLatin1(kServerAccount);
+    const QString owner = QString::fromLatin1(kServerUserName);
     if (QProcess::execute(u"chown"_s, {u"-R"_s, owner + u':', folder}) != 0)
         qFatal("cannot give %s away", qPrintable(folder));
 }
@@ -43,19 +43,19 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // Keep only one analyzer node. Each analyzer needs Spark's symbolic link to point to its own
-    // installation folder, but all nodes on this computer would share one link.
+    // Turn the second analyzer node into an indexer. Each analyzer needs a symbolic link for Spark
+    // at the same path, so two analyzers cannot run on one computer.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
     QDir(m_folder.path()).mkpath(u"links"_s);
     if (!nodes.isEmpty())
         plan.nodes.removeIf([&](const NodePlan &node) { return !nodes.contains(node.id); });
-    put(u"cluster.dasplan"_s, planToJson(plan));
-    if (runVerb({u"sample"_s, u"--out"_s, path(u"sample"_s)}).exitCode != 0)
+    createFile(u"cluster.dasplan"_s, planToJson(plan));
+    if (runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}).exitCode != 0)
         qFatal("there is no sample pack");
     QFile::setPermissions(m_folder.path(),
-                          kPublicFile | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther);
+                          kPublicFileMode | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther);
     chownToServerUser(path(u"homes"_s));
     QDir(m_folder.path()).mkdir(u"remote"_s);
     ::chmod(qPrintable(path(u"remote"_s)), 01777);
@@ -67,8 +67,8 @@ void SshCluster::start(const QStringList &nodes)
 
 void SshCluster::addHost(const NodePlan &node)
 {
-    put(u"hosts/"_s + node.id, kInitialHostsFile);
-    m_addresses.append(node.ip);
+    createFile(u"hosts/"_s + node.id, kInitialHostsFile);
+    m_nodeAddresses.append(node.ip);
     SshServer &server = servers.emplace_back();
     if (!server.start(path(u"key.pub"_s)))
         qFatal("%s", server.output().constData());
@@ -76,15 +76,17 @@ void SshCluster::addHost(const NodePlan &node)
 
 void SshCluster::enableHostChecks()
 {
-    constexpr int kMaxQueueLength = 1000; // The connections are never accepted, so they queue up.
+    constexpr int kListenBacklogSize =
+        1000; // The connections are never accepted, so they queue up.
     for (const Connection &endpoint : servicesOf(*profileById(plan.product), plan)) {
-        const auto service = m_services.emplace_back(std::make_shared<QTcpServer>());
-        service->setListenBacklogSize(kMaxQueueLength);
-        // A failure is ignored, because several services may share a port.
+        const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());
+        service->setListenBacklogSize(kListenBacklogSize);
+        // Ignore the result of listen(): it fails harmlessly if an earlier service in this loop
+        // already listens on the same port.
         service->listen(QHostAddress::AnyIPv4, endpoint.port.toUShort());
     }
-    for (const QString &address : std::as_const(m_addresses)) {
-        if (!OwnNetwork::addAddress(address.toLatin1()))
+    for (const QString &address : std::as_const(m_nodeAddresses)) {
+        if (!NetworkSandbox::addAddress(address.toLatin1()))
             qFatal("cannot add %s", qPrintable(address));
     }
 }
@@ -94,7 +96,7 @@ QByteArray SshCluster::settings() const
     return "das_user: '" + owner +
            "'\nansible_become_method: su\nansible_become_flags: -s /bin/sh"
            "\ndas_service: false\ndas_manage_hosts: true\ndas_check_hosts: " +
-           QByteArray(m_services.empty() ? "false" : "true") +
+           QByteArray(m_fakeServiceListeners.empty() ? "false" : "true") +
            "\ndas_free_megabytes: 1\ndas_timeout: "
            "30\n"
            "das_java_versions: ['1.7', '1.8']\ndas_java_home: " +
@@ -107,17 +109,17 @@ QByteArray SshCluster::settings() const
            '\n';
 }
 
-void SshCluster::writeSettingsWithAddresses() const
+void SshCluster::writeAnsibleAndSshSettings() const
 {
     QByteArray config =
         "StrictHostKeyChecking accept-new\nUserKnownHostsFile " + path(u"known"_s).toUtf8() + '\n';
     auto server = servers.begin();
-    for (const QString &address : m_addresses)
+    for (const QString &address : m_nodeAddresses)
         config += "Host " + address.toUtf8() + "\n  HostName 127.0.0.1\n  Port " +
                   QByteArray::number((server++)->port()) + '\n';
-    put(u"ssh_config"_s, config);
-    put(u"settings.yml"_s,
-        settings() + "ansible_ssh_common_args: -F " + path(u"ssh_config"_s).toUtf8() + '\n');
+    createFile(u"ssh_config"_s, config);
+    createFile(u"settings.yml"_s,
+               settings() + "ansible_ssh_common_args: -F " + path(u"ssh_config"_s).toUtf8() + '\n');
 }
 
 Tree SshCluster::snapshotHome(const NodePlan &node)

@@ -16,7 +16,7 @@ class QTcpServer;
 namespace das::test {
 
 /// The user that runs the simulated servers. This user exists on every Debian system.
-inline constexpr char kServerAccount[] = "daemon";
+inline constexpr char kServerUserName[] = "daemon";
 
 /// The sample cluster on this computer, with one SSH server for each node and with StandInJava in
 /// place of the DAS servers. Requires root.
@@ -27,21 +27,22 @@ public:
     void start(const QStringList &nodes = {});
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
-    void put(const QString &name, const QByteArray &bytes) const;
-    /// Makes kServerAccount the owner of `folder`, so that the owner differs from the SSH user.
+    void createFile(const QString &name, const QByteArray &bytes) const;
+    /// Makes kServerUserName the owner of `folder`, so that the owner differs from the SSH user.
     static void chownToServerUser(const QString &folder);
 
     /// Starts an SSH server and creates a hosts file for an additional node.
     void addHost(const NodePlan &node);
 
     /// Enables the checks that a deployment runs on each host, and opens the ports of the plan's
-    /// external services so that they are reachable. The test must first call OwnNetwork::enter().
+    /// external services so that they are reachable. The test must first call
+    /// NetworkSandbox::enter().
     void enableHostChecks();
 
     /// Returns the Ansible settings (settings.yml) for the simulated hosts, without SSH addresses.
     QByteArray settings() const;
     /// Writes settings.yml and an SSH configuration that maps the plan's addresses to the servers.
-    void writeSettingsWithAddresses() const;
+    void writeAnsibleAndSshSettings() const;
 
     /// Returns a snapshot of the node's installation folder without the logs and the PID file.
     static Tree snapshotHome(const NodePlan &node);
@@ -53,15 +54,15 @@ public:
     StandInJava java;
     /// The Unix user that runs the servers. If this is empty, the SSH user runs them, which makes
     /// the tests three times faster.
-    QByteArray owner = kServerAccount;
+    QByteArray owner = kServerUserName;
     ClusterPlan plan;
     std::list<SshServer> servers;
     QMap<QString, Tree> before; ///< The snapshots of the installation folders, keyed by node ID.
 
 private:
     QTemporaryDir m_folder;
-    QStringList m_addresses; ///< The IP addresses from the plan, in the order of `servers`.
-    std::list<std::shared_ptr<QTcpServer>> m_services;
+    QStringList m_nodeAddresses; ///< The IP addresses from the plan, in the order of `servers`.
+    std::list<std::shared_ptr<QTcpServer>> m_fakeServiceListeners;
 };
 
 } // namespace das::test

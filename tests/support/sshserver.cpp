@@ -29,25 +29,26 @@ bool SshServer::start(const QString &publicKeyFile)
     return m_process.start(u"sshd"_s, kSshdArguments, m_port);
 }
 
-bool SshServer::start(const QString &publicKeyFile, const SshComputer &computer)
+bool SshServer::start(const QString &publicKeyFile, const SimulatedHostSettings &hostSettings)
 {
-    configure(publicKeyFile, "ListenAddress " + computer.address.toUtf8() + ":22\n",
-              "JAVA_HOME=" + computer.javaHome.toUtf8() +
+    configure(publicKeyFile, "ListenAddress " + hostSettings.address.toUtf8() + ":22\n",
+              "JAVA_HOME=" + hostSettings.javaHome.toUtf8() +
                   " TMPDIR=" + m_process.path(u"tmp"_s).toUtf8());
-    // Each host needs its own TMPDIR, as temporary files are named after the installation folder.
+    // Give each simulated host a separate TMPDIR. Temporary files are named after the installation
+    // folder, so the files of two hosts would otherwise collide.
     QDir().mkpath(m_process.path(u"tmp"_s));
     QFile::copy(u"/etc/hosts"_s, m_process.path(u"hosts"_s));
     const QString mountScript =
         u"mount --bind \"$0\" /opt && mount --bind hosts /etc/hosts && exec \"$@\""_s;
     return m_process.start(u"unshare"_s,
-                           QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, mountScript, computer.home,
-                                       findProgram(u"sshd"_s)} +
+                           QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, mountScript,
+                                       hostSettings.home, findProgram(u"sshd"_s)} +
                                kSshdArguments,
                            m_port);
 }
 
 void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraConfig,
-                          const QByteArray &variables)
+                          const QByteArray &sessionEnvironment)
 {
     m_port = freePort();
     makeKey(m_process.path(u"host"_s));
@@ -65,7 +66,7 @@ void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraC
             "Subsystem sftp internal-sftp\n"
             // A private HOME keeps the user's .bashrc from running for every Ansible task.
             "SetEnv HOME=" +
-            m_process.path({}).toUtf8() + ' ' + variables + '\n' + extraConfig);
+            m_process.path({}).toUtf8() + ' ' + sessionEnvironment + '\n' + extraConfig);
     // When run as root, sshd needs this folder, which the system service normally creates.
     if (::geteuid() == 0)
         QDir().mkpath(u"/run/sshd"_s);

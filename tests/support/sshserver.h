@@ -5,7 +5,7 @@
 namespace das::test {
 
 /// The settings that make an SshServer look like a separate host.
-struct SshComputer {
+struct SimulatedHostSettings {
     QString address;  ///< An additional IP address on which the server listens, on port 22.
     QString home;     ///< The folder that SSH sessions see as /opt.
     QString javaHome; ///< The value of JAVA_HOME in SSH sessions.
@@ -16,7 +16,7 @@ struct SshComputer {
 class SshServer {
 public:
     bool start(const QString &publicKeyFile);
-    bool start(const QString &publicKeyFile, const SshComputer &computer);
+    bool start(const QString &publicKeyFile, const SimulatedHostSettings &hostSettings);
     int port() const { return m_port; }
     qint64 processId() const { return m_process.processId(); }
     QByteArray output() const { return m_process.output(); }
@@ -26,7 +26,7 @@ public:
 
 private:
     void configure(const QString &publicKeyFile, const QByteArray &extraConfig = {},
-                   const QByteArray &variables = {});
+                   const QByteArray &sessionEnvironment = {});
 
     ServerProcess m_process;
     int m_port = 0;

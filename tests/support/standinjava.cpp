@@ -40,7 +40,7 @@ StandInJava::~StandInJava()
         ::kill(pid.toInt(), SIGKILL); // A failed test may have left servers running.
 }
 
-QStringList StandInJava::starts() const
+QStringList StandInJava::startedServerFolders() const
 {
     return linesOf(m_folder.filePath(u"starts"_s));
 }
@@ -55,14 +55,14 @@ int StandInJava::serverProcessId(const QString &home)
     return linesOf(home + u"/wso2carbon.pid"_s).value(0).toInt();
 }
 
-int StandInJava::running() const
+int StandInJava::runningServerCount() const
 {
     return int(QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files).size());
 }
 
 void StandInJava::setFault(const QString &fault, const QString &home) const
 {
-    if (!writeFile(m_folder.filePath(fault), home.toUtf8(), kPublicFile))
+    if (!writeFile(m_folder.filePath(fault), home.toUtf8(), kPublicFileMode))
         qFatal("cannot set the fault");
 }
 

@@ -16,14 +16,14 @@ public:
     QString home() const { return m_folder.path(); }
 
     /// Returns the installation folders of the started servers, in the order of their starts.
-    QStringList starts() const;
+    QStringList startedServerFolders() const;
     /// Returns the events in chronological order: "+FOLDER" when the server of an installation
     /// folder finished starting, and "-FOLDER" when it was stopped.
     QStringList history() const;
     /// Returns the process ID of the latest server in the installation folder `home`, or 0.
     static int serverProcessId(const QString &home);
     /// Returns the number of running servers.
-    int running() const;
+    int runningServerCount() const;
     /// Injects `fault` into later starts of the server in `home`. An empty `home` clears the fault.
     ///
     /// With "port-taken", the server exits. With "alone", the server forms a separate cluster. With

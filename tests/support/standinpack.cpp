@@ -18,7 +18,7 @@ QString versionOf(const QString &productId)
     return productId.section(u'-', -1);
 }
 
-bool isVersion30(const QString &productId)
+bool isDasVersion30x(const QString &productId)
 {
     return productId.startsWith("wso2das-3.0."_L1);
 }
@@ -47,14 +47,14 @@ bool hasNewestEventProcessorLayout(const QString &productId)
 }
 
 /// Removes the text around `innerText`, from the preceding `begin` through the following `end`.
-void removeEnclosing(QByteArray &bytes, const QByteArray &begin, const QByteArray &innerText,
-                     const QByteArray &end)
+void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin, const QByteArray &innerText,
+                          const QByteArray &end)
 {
-    const qsizetype insideOffset = bytes.indexOf(innerText);
-    const qsizetype first = bytes.lastIndexOf(begin, insideOffset);
-    const qsizetype last = bytes.indexOf(end, insideOffset);
-    Q_ASSERT(insideOffset >= 0 && first >= 0 && last >= 0);
-    bytes.remove(first, last + end.size() - first);
+    const qsizetype innerTextOffset = bytes.indexOf(innerText);
+    const qsizetype beginMarkerOffset = bytes.lastIndexOf(begin, innerTextOffset);
+    const qsizetype endMarkerOffset = bytes.indexOf(end, innerTextOffset);
+    Q_ASSERT(innerTextOffset >= 0 && beginMarkerOffset >= 0 && endMarkerOffset >= 0);
+    bytes.remove(beginMarkerOffset, endMarkerOffset + end.size() - beginMarkerOffset);
 }
 
 /// Returns a datasource file with one H2 datasource, like the original files of the products.
@@ -98,19 +98,19 @@ void replace(QByteArray &bytes, const QByteArray &before, const QByteArray &afte
 
 StandInPack::StandInPack(const QString &productId)
     : m_productId(productId),
-      m_isIntegrator(productId.startsWith("wso2ei-"_L1))
+      m_isEnterpriseIntegrator(productId.startsWith("wso2ei-"_L1))
 {
     copySamplePack();
-    makeRecordStores();
-    makeEventProcessor();
-    makeLauncher();
-    if (m_isIntegrator)
-        addIntegrator();
+    adaptRecordStores();
+    adaptEventProcessorXml();
+    addStartScript();
+    if (m_isEnterpriseIntegrator)
+        addEnterpriseIntegratorFiles();
 }
 
 QString StandInPack::configuration() const
 {
-    return m_isIntegrator ? u"wso2/analytics/conf"_s : u"repository/conf"_s;
+    return m_isEnterpriseIntegrator ? u"wso2/analytics/conf"_s : u"repository/conf"_s;
 }
 
 Result<std::optional<PackFile>> StandInPack::read(const QString &path) const
@@ -141,8 +141,9 @@ Result<> StandInPack::writeTo(const QString &folder) const
         const QString path = folder + u'/' + file.key();
         QDir().mkpath(QFileInfo(path).path());
         const auto mode = file->mode == 0755 ? QFile::ExeOwner : QFile::Permissions();
-        if (Result<> written = writeFile(path, file->bytes, kPublicFile | mode); !written)
-            return written;
+        if (Result<> writeResult = writeFile(path, file->bytes, kPublicFileMode | mode);
+            !writeResult)
+            return writeResult;
     }
     return {};
 }
@@ -167,7 +168,7 @@ void StandInPack::copySamplePack()
             m_files.insert(configuration() + u'/' + path.mid(folder.size()), bytes);
     }
     replace(file(u"security/cipher-tool.properties"_s), "repository/conf/",
-            m_isIntegrator ? "conf/" : "repository/conf/");
+            m_isEnterpriseIntegrator ? "conf/" : "repository/conf/");
     const QByteArray name = productDisplayName(m_productId);
     // The real pack of this version also reports itself as 2.1.1.SNAPSHOT.
     if (m_productId == u"wso2am-analytics-2.2.0"_s) {
@@ -187,7 +188,7 @@ void StandInPack::copySamplePack()
         file(u"datasources/stats-datasources.xml"_s) = dataSourceFile("WSO2AM_STATS_DB");
     if (isApiManager || m_productId.startsWith("wso2is-"_L1))
         file(u"datasources/geolocation-datasources.xml"_s) = dataSourceFile("GEO_LOCATION_DATA");
-    if (m_isIntegrator || isDas31Or32 || m_productId == u"wso2esb-analytics-5.0.0"_s) {
+    if (m_isEnterpriseIntegrator || isDas31Or32 || m_productId == u"wso2esb-analytics-5.0.0"_s) {
         const QByteArray tasksConfigXml = "<!-- Stand-in, not a product file. -->\n"
                                           "<tasks-configuration>\n"
                                           "    <taskServerMode>AUTO</taskServerMode>\n"
@@ -200,25 +201,25 @@ void StandInPack::copySamplePack()
 /// Adapts the analytics storage configuration to the product version. Only DAS 3.0.0 has a
 /// datasource for index data and an index staging store. DAS 3.1.0 adds the record store
 /// EVENT_STORE_WO.
-void StandInPack::makeRecordStores()
+void StandInPack::adaptRecordStores()
 {
     if (m_productId == u"wso2das-3.0.0"_s)
         return;
     QByteArray &datasourcesXml = file(u"datasources/analytics-datasources.xml"_s);
-    removeEnclosing(datasourcesXml, "        <!-- Index data -->",
-                    "<name>WSO2_ANALYTICS_FS_DB</name>", "</datasource>\n\n");
-    removeEnclosing(datasourcesXml, "        <!-- Index data in HDFS: -->",
-                    "<name>WSO2_ANALYTICS_FS_DB_HDFS</name>", "</datasource>-->\n\n");
-    removeEnclosing(datasourcesXml, "        <!--", "HDFSDataSourceReader", "-->\n");
+    removeEnclosingBlock(datasourcesXml, "        <!-- Index data -->",
+                         "<name>WSO2_ANALYTICS_FS_DB</name>", "</datasource>\n\n");
+    removeEnclosingBlock(datasourcesXml, "        <!-- Index data in HDFS: -->",
+                         "<name>WSO2_ANALYTICS_FS_DB_HDFS</name>", "</datasource>-->\n\n");
+    removeEnclosingBlock(datasourcesXml, "        <!--", "HDFSDataSourceReader", "-->\n");
 
     QByteArray &analyticsConfigXml = file(u"analytics/analytics-config.xml"_s);
-    removeEnclosing(analyticsConfigXml, "   <!-- Where they wait", "INDEX_STAGING_STORE</",
-                    "</indexStagingRecordStore>\n");
-    removeEnclosing(analyticsConfigXml, "   <!-- Index data -->", "<analytics-file-system>",
-                    "</analytics-file-system>\n");
-    removeEnclosing(analyticsConfigXml, "   <!-- Events that are not indexed yet",
-                    "name=\"INDEX_STAGING_STORE\"", "</analytics-record-store>\n");
-    if (isVersion30(m_productId))
+    removeEnclosingBlock(analyticsConfigXml, "   <!-- Where they wait", "INDEX_STAGING_STORE</",
+                         "</indexStagingRecordStore>\n");
+    removeEnclosingBlock(analyticsConfigXml, "   <!-- Index data -->", "<analytics-file-system>",
+                         "</analytics-file-system>\n");
+    removeEnclosingBlock(analyticsConfigXml, "   <!-- Events that are not indexed yet",
+                         "name=\"INDEX_STAGING_STORE\"", "</analytics-record-store>\n");
+    if (isDasVersion30x(m_productId))
         return;
     replace(analyticsConfigXml, "name = \"PROCESSED_DATA_STORE\"", "name=\"PROCESSED_DATA_STORE\"");
     replace(analyticsConfigXml, "large_dataset_optimized", "read_write_optimized");
@@ -234,10 +235,10 @@ void StandInPack::makeRecordStores()
 
 /// Adapts event-processor.xml for products after DAS 3.0.x: adds the persistence settings, and
 /// renames or removes the mode "SingleNode" (facts: event processing, modes).
-void StandInPack::makeEventProcessor()
+void StandInPack::adaptEventProcessorXml()
 {
     QByteArray &eventProcessorXml = file(u"event-processor.xml"_s);
-    if (isVersion30(m_productId))
+    if (isDasVersion30x(m_productId))
         return;
     replace(eventProcessorXml, "        <checkMemberUpdateInterval>",
             "        <persistence enable=\"true\">\n"
@@ -247,29 +248,29 @@ void StandInPack::makeEventProcessor()
     if (hasNewestEventProcessorLayout(m_productId))
         replace(eventProcessorXml, "name=\"SingleNode\"", "name=\"Single\"");
     else
-        removeEnclosing(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
-                        "</mode>\n\n");
+        removeEnclosingBlock(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
+                             "</mode>\n\n");
 }
 
 /// Adds the start script wso2server.sh, which accepts -dashboardNode in all products after DAS
 /// 3.0.0. From Enterprise Integrator 6.2.0 on, the script overwrites the variables that
 /// load-spark-env-vars.sh sets (facts: spark, link options).
-void StandInPack::makeLauncher()
+void StandInPack::addStartScript()
 {
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
-    const QString folder = m_isIntegrator ? u"wso2/analytics/bin/"_s : u"bin/"_s;
+    const QString folder = m_isEnterpriseIntegrator ? u"wso2/analytics/bin/"_s : u"bin/"_s;
     QByteArray launcher = sample.bytes;
-    if (m_isIntegrator || m_productId.contains(QRegularExpression(u"das-3.[12]|esb"_s)))
+    if (m_isEnterpriseIntegrator || m_productId.contains(QRegularExpression(u"das-3.[12]|esb"_s)))
         replace(launcher, "-Xmx1024m", "-Xmx2048m");
     if (m_productId != u"wso2das-3.0.0"_s)
         replace(launcher, "        start | stop",
                 "        -dashboardNode) NODE_PARAMS=\"-DdisableIndexing=true\" ;;\n        start "
                 "| stop");
-    if (m_isIntegrator)
+    if (m_isEnterpriseIntegrator)
         replace(launcher, "/repository/conf\"", "/conf\"");
-    if (m_isIntegrator && hasNewestEventProcessorLayout(m_productId)) {
+    if (m_isEnterpriseIntegrator && hasNewestEventProcessorLayout(m_productId)) {
         const QByteArray sparkEnvScript = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
-        const QByteArray exports =
+        const QByteArray exportStatements =
             "[ ! -e \"$CARBON_HOME/bin/load-spark-env-vars.sh\" ] ||\n"
             "    . \"$CARBON_HOME/bin/load-spark-env-vars.sh\"\n"
             "export CARBON_CONFIG_DIR_PATH=\"$CARBON_HOME/conf\"\n"
@@ -278,7 +279,7 @@ void StandInPack::makeLauncher()
             "export CARBON_DROPINS_DIR_PATH=\"$CARBON_HOME/../../dropins\"\n"
             "export COMPONENTS_REPO=\"$CARBON_HOME/../components/plugins\"\n"
             "export CARBON_DATA_DIR_PATH=\"$CARBON_HOME/repository/data\"\n\n";
-        replace(launcher, "# Exit code 121", exports + "# Exit code 121");
+        replace(launcher, "# Exit code 121", exportStatements + "# Exit code 121");
         add(folder + u"load-spark-env-vars.sh"_s, "#!/bin/sh\n" + sparkEnvScript, 0755);
     }
     add(folder + u"wso2server.sh"_s, launcher, 0755);
@@ -286,7 +287,7 @@ void StandInPack::makeLauncher()
 
 /// Adds the files that an Enterprise Integrator pack has outside its analytics folder:
 /// configuration files with the same names as the analytics files, and a second version.txt.
-void StandInPack::addIntegrator()
+void StandInPack::addEnterpriseIntegratorFiles()
 {
     for (const QString &name : {u"carbon.xml"_s, u"registry.xml"_s, u"user-mgt.xml"_s,
                                 u"axis2/axis2.xml"_s, u"datasources/master-datasources.xml"_s})

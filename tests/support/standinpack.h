@@ -29,13 +29,13 @@ private:
     QByteArray &file(const QString &path);
     void add(const QString &path, const QByteArray &bytes, int mode = 0644);
     void copySamplePack();
-    void makeRecordStores();
-    void makeEventProcessor();
-    void makeLauncher();
-    void addIntegrator();
+    void adaptRecordStores();
+    void adaptEventProcessorXml();
+    void addStartScript();
+    void addEnterpriseIntegratorFiles();
 
     QString m_productId;
-    bool m_isIntegrator;
+    bool m_isEnterpriseIntegrator;
     QMap<QString, PackFile> m_files;
 };
 

@@ -28,7 +28,7 @@ public:
         // Wait for output, because QProcess reports the start before Linux shows the command line.
         if (!m_process.waitForReadyRead() ||
             !writeFile(home + QStringLiteral("/wso2carbon.pid"),
-                       pidLine.leftJustified(kPidFileSize, '\0'), kPublicFile))
+                       pidLine.leftJustified(kPidFileSize, '\0'), kPublicFileMode))
             qFatal("cannot play the server of %s", qPrintable(home));
     }
     ~StandInServer()

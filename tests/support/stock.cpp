@@ -6,7 +6,7 @@ namespace das::test {
 
 using namespace Qt::StringLiterals;
 
-QString stockFolder()
+QString unpackedPacksFolder()
 {
     const QString configuredFolder = qEnvironmentVariable("DAS_SETUP_STOCK");
     const QDir folder(configuredFolder.isEmpty() ? sourceFolder() + u"/../shared/stock"_s
@@ -14,13 +14,13 @@ QString stockFolder()
     return folder.exists() ? folder.canonicalPath() : QString();
 }
 
-QStringList stockTrees()
+QStringList unpackedPackNames()
 {
-    if (stockFolder().isEmpty()) {
-        qInfo("Skipped in part: %s", kMissingStockReason);
+    if (unpackedPacksFolder().isEmpty()) {
+        qInfo("Skipped in part: %s", kNoUnpackedPacksMessage);
         return {};
     }
-    return QDir(stockFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    return QDir(unpackedPacksFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
 }
 
 QString testFolder()

@@ -5,18 +5,19 @@
 
 namespace das::test {
 
-inline constexpr char kMissingStockReason[] =
+inline constexpr char kNoUnpackedPacksMessage[] =
     "WSO2's original files are missing. Set DAS_SETUP_STOCK to a folder of unpacked product packs.";
 
 /// Returns the folder that contains WSO2's unpacked product packs: DAS_SETUP_STOCK if it is set,
 /// otherwise ../shared/stock beside the checkout. Returns an empty string if it does not exist.
-QString stockFolder();
+QString unpackedPacksFolder();
 
-/// Returns the names of the unpacked product packs in stockFolder(), such as "wso2das-3.0.0".
+/// Returns the names of the unpacked product packs in unpackedPacksFolder(), such as
+/// "wso2das-3.0.0".
 ///
 /// Without that folder the list is empty. The function then logs that the calling test leaves out
 /// some cases, so that packaging/skipped.sh lists the test.
-QStringList stockTrees();
+QStringList unpackedPackNames();
 
 /// Returns the absolute path of the project's `tests` folder.
 QString testFolder();
@@ -29,9 +30,9 @@ QString sourceFolder();
 /// Skips the test if WSO2's original files are missing. Fails the test instead in CI.
 #define DAS_NEEDS_STOCK()                                                                          \
     do {                                                                                           \
-        if (das::test::stockFolder().isEmpty()) {                                                  \
+        if (das::test::unpackedPacksFolder().isEmpty()) {                                          \
             if (qEnvironmentVariableIsSet("CI"))                                                   \
-                QFAIL(das::test::kMissingStockReason);                                             \
-            QSKIP(das::test::kMissingStockReason);                                                 \
+                QFAIL(das::test::kNoUnpackedPacksMessage);                                         \
+            QSKIP(das::test::kNoUnpackedPacksMessage);                                             \
         }                                                                                          \
     } while (false)

@@ -25,8 +25,8 @@ const QList<CertificateKind> kCertificates{{u"good"_s, u"svn.test"_s, u"2"_s, tr
                                            {u"expired"_s, u"svn.test"_s, u"0"_s, true},
                                            {u"other"_s, u"other.test"_s, u"2"_s, true}};
 
-const QStringList kNewKeyArguments{u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
-                                   u"ec_paramgen_curve:P-256"_s, u"-nodes"_s};
+const QStringList kOpenSslNewKeyArguments{u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
+                                          u"ec_paramgen_curve:P-256"_s, u"-nodes"_s};
 
 } // namespace
 
@@ -113,13 +113,13 @@ void SvnServers::makeCertificates()
     runProgram(u"openssl"_s, QStringList{u"req"_s, u"-x509"_s, u"-keyout"_s, file(u"ca.key"_s),
                                          u"-out"_s, file(u"ca.pem"_s), u"-subj"_s,
                                          u"/CN=Authority of the test"_s, u"-days"_s, u"2"_s} +
-                                 kNewKeyArguments);
+                                 kOpenSslNewKeyArguments);
     for (const CertificateKind &kind : kCertificates) {
         const QString key = file(kind.name + u".key"_s);
         const QString request = file(kind.name + u".csr"_s);
         runProgram(u"openssl"_s, QStringList{u"req"_s, u"-keyout"_s, key, u"-out"_s, request,
                                              u"-subj"_s, u"/CN="_s + kind.subject} +
-                                     kNewKeyArguments);
+                                     kOpenSslNewKeyArguments);
         m_apache.writeFile(u"names"_s, "subjectAltName=DNS:" + kind.subject.toUtf8());
         const QStringList issuer = kind.isSignedByCa
                                        ? QStringList{u"-CA"_s, file(u"ca.pem"_s), u"-CAkey"_s,
@@ -143,14 +143,14 @@ QByteArray SvnServers::apacheConfiguration() const
                                "auth_basic", "alias", "dav", "dav_svn", "authz_svn", "ssl"})
         text += QByteArray("LoadModule ") + module + "_module /usr/lib/apache2/modules/mod_" +
                 module + ".so\n";
-    const QByteArray parent = "DAV svn\nSVNParentPath " + repository({}).toUtf8() + '\n';
-    const QByteArray locations = "<Location /svn/>\n" + parent +
-                                 "AuthType Basic\nAuthName test\nAuthUserFile htpasswd\n"
-                                 "Require valid-user\nAuthzSVNAccessFile " +
-                                 m_svnserve.path(u"authz"_s).toUtf8() +
-                                 "\n</Location>\n<Location /open/>\n" + parent +
-                                 "Require all granted\n</Location>\n";
-    text += "Listen 127.0.0.1:" + QByteArray::number(m_httpPort) + '\n' + locations +
+    const QByteArray davDirectives = "DAV svn\nSVNParentPath " + repository({}).toUtf8() + '\n';
+    const QByteArray locationDirectives = "<Location /svn/>\n" + davDirectives +
+                                          "AuthType Basic\nAuthName test\nAuthUserFile htpasswd\n"
+                                          "Require valid-user\nAuthzSVNAccessFile " +
+                                          m_svnserve.path(u"authz"_s).toUtf8() +
+                                          "\n</Location>\n<Location /open/>\n" + davDirectives +
+                                          "Require all granted\n</Location>\n";
+    text += "Listen 127.0.0.1:" + QByteArray::number(m_httpPort) + '\n' + locationDirectives +
             "Redirect permanent /moved " + http(u"repo/das"_s).toUtf8() + '\n';
     for (qsizetype i = 0; i < kCertificates.size(); ++i) {
         const QByteArray port = "127.0.0.1:" + QByteArray::number(m_httpsPorts[i]);
@@ -159,7 +159,7 @@ QByteArray SvnServers::apacheConfiguration() const
                 ">\nSSLEngine on\n"
                 "SSLCertificateFile " +
                 name + ".pem\nSSLCertificateKeyFile " + name + ".key\nCustomLog " + name +
-                ".log \"%r\"\n" + locations + "</VirtualHost>\n";
+                ".log \"%r\"\n" + locationDirectives + "</VirtualHost>\n";
     }
     return text;
 }

@@ -16,7 +16,7 @@ namespace das::test {
 class SvnServers {
 public:
     /// The kinds of TLS certificate. Apache has one HTTPS port for each kind.
-    enum Certificate : quint8 { Good, Unknown, Expired, OtherHost };
+    enum Certificate : quint8 { Good, Unknown, Expired, WrongHostName };
 
     explicit SvnServers(QString password);
 

@@ -17,9 +17,9 @@ constexpr int kTimeoutMs = 120'000;
 /// Returns whether the traced system call creates a file that other users can access.
 bool createsInsecureFile(const QByteArray &line)
 {
-    static const QRegularExpression creationPattern(
+    static const QRegularExpression fileCreationPattern(
         u"\\b(?:openat|open)\\(.*O_(?:CREAT|TMPFILE)[^,]*, 0([0-7]+)|\\bcreat\\(.*, 0([0-7]+)"_s);
-    const QRegularExpressionMatch match = creationPattern.match(QString::fromLatin1(line));
+    const QRegularExpressionMatch match = fileCreationPattern.match(QString::fromLatin1(line));
     const QString mode = match.captured(1) + match.captured(2);
     return match.hasMatch() && (mode.toUInt(nullptr, 8) & 077U) != 0;
 }
@@ -49,7 +49,7 @@ void parseTrace(const QByteArray &trace, TracedRun &run)
 
 TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
-                    const QString &inject)
+                    const QString &straceFault)
 {
     const QTemporaryDir folder; // The trace contains passwords, so it gets a separate folder.
     const QString trace = folder.filePath(u"trace"_s);
@@ -61,8 +61,8 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
         u"-s"_s, u"1000000"_s,
         u"-o"_s, trace,
         u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,rename"_s};
-    if (!inject.isEmpty())
-        straceCommand += {u"-e"_s, u"inject="_s + inject};
+    if (!straceFault.isEmpty())
+        straceCommand += {u"-e"_s, u"inject="_s + straceFault};
     QProcess process;
     QProcessEnvironment tracedEnvironment = environment;
     // LeakSanitizer needs to trace the process, which conflicts with strace.

@@ -19,10 +19,10 @@ struct TracedRun {
     QList<QByteArray> writes;
 };
 
-/// Runs `program` under strace. `inject` is an optional fault injection in the syntax of strace,
-/// such as "rename:signal=KILL:when=3".
+/// Runs `program` under strace. `straceFault` is an optional fault injection in the syntax of
+/// strace, such as "rename:signal=KILL:when=3".
 TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
-                    const QString &inject = {});
+                    const QString &straceFault = {});
 
 } // namespace das::test

@@ -18,7 +18,7 @@ namespace {
 
 constexpr qint64 kNanosecondsPerSecond = 1'000'000'000;
 
-TreeEntry entryOf(const QString &path)
+TreeEntry snapshotEntry(const QString &path)
 {
     struct stat status {};
     const std::string name = QFile::encodeName(path).toStdString();
@@ -34,7 +34,8 @@ TreeEntry entryOf(const QString &path)
         if (!file.open(QIODevice::ReadOnly))
             qFatal("cannot read %s", name.c_str());
         entry.content = file.readAll();
-        entry.modified = status.st_mtim.tv_sec * kNanosecondsPerSecond + status.st_mtim.tv_nsec;
+        entry.modificationTimeNs =
+            status.st_mtim.tv_sec * kNanosecondsPerSecond + status.st_mtim.tv_nsec;
     }
     return entry;
 }
@@ -51,27 +52,27 @@ Tree snapshotTree(const QString &folder)
         const QString path = iterator.next();
         const QString name = path.mid(folder.size() + 1);
         if (!name.split(u'/').contains(u"das-setup-backup"_s))
-            tree.insert(name, entryOf(path));
+            tree.insert(name, snapshotEntry(path));
     }
     return tree;
 }
 
-Tree withoutTimes(Tree tree)
+Tree withoutModificationTimes(Tree tree)
 {
     for (TreeEntry &entry : tree)
-        entry.modified = 0;
+        entry.modificationTimeNs = 0;
     return tree;
 }
 
 QString firstDifference(const Tree &actual, const Tree &expected)
 {
     for (auto entry = expected.cbegin(); entry != expected.cend(); ++entry) {
-        const auto found = actual.constFind(entry.key());
-        if (found == actual.cend())
+        const auto actualEntry = actual.constFind(entry.key());
+        if (actualEntry == actual.cend())
             return entry.key() + u" is missing"_s;
-        if (found->content != entry->content)
+        if (actualEntry->content != entry->content)
             return entry.key() + u" has other content"_s;
-        if (!(*found == *entry))
+        if (!(*actualEntry == *entry))
             return entry.key() + u" has other mode, owner or time"_s;
     }
     for (auto entry = actual.cbegin(); entry != actual.cend(); ++entry) {

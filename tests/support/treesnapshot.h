@@ -11,8 +11,9 @@ struct TreeEntry {
     uint mode = 0; ///< The file type and permission bits, as in st_mode.
     uint owner = 0;
     uint group = 0;
-    QByteArray content;  ///< The contents of a file, or the target of a symbolic link.
-    qint64 modified = 0; ///< The modification time in nanoseconds; 0 except for regular files.
+    QByteArray content; ///< The contents of a file, or the target of a symbolic link.
+    qint64 modificationTimeNs =
+        0; ///< The modification time in nanoseconds; 0 except for regular files.
 
     bool operator==(const TreeEntry &) const = default;
 };
@@ -24,7 +25,7 @@ using Tree = QMap<QString, TreeEntry>;
 Tree snapshotTree(const QString &folder);
 
 /// Returns `tree` without modification times, which differ between runs.
-Tree withoutTimes(Tree tree);
+Tree withoutModificationTimes(Tree tree);
 
 /// Describes the first difference between two snapshots. Returns an empty string if they are equal.
 QString firstDifference(const Tree &actual, const Tree &expected);

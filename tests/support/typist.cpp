@@ -11,26 +11,26 @@ using namespace Qt::StringLiterals;
 
 KeyboardUser::KeyboardUser() : m_user(newPlan()) {}
 
-void KeyboardUser::planCluster(const ClusterNotes &notes)
+void KeyboardUser::planCluster(const WizardInputValues &inputValues)
 {
     const QList<std::function<void()>> steps{
 
-        [&] { enter(notes.pack); },
+        [&] { enter(inputValues.pack); },
         [&] { continueTo(u"databases"_s); },
-        [&] { enter(notes.databaseHost); },
+        [&] { enter(inputValues.databaseHost); },
         [&] { tabTo(u"mysqlPasswordEdit"_s); },
-        [&] { enter(notes.databasePassword); },
+        [&] { enter(inputValues.databasePassword); },
         [&] { continueTo(u"event-store"_s); },
-        [&] { paste(notes.hostsLines); },
+        [&] { paste(inputValues.hostsLines); },
         [&] { continueTo(u"nodes"_s); },
-        [&] { paste(notes.addresses.join(u'\n')); },
+        [&] { paste(inputValues.addresses.join(u'\n')); },
         [&] { m_user.press(Qt::Key_Return); }, // Accept the preview of the pasted addresses.
         [&] { continueTo(u"deployment-synchronizer"_s); },
-        [&] { enter(notes.repository); },
+        [&] { enter(inputValues.repository); },
         [&] { tabTo(u"svnUserEdit"_s); },
-        [&] { enter(notes.svnUser); },
+        [&] { enter(inputValues.svnUser); },
         [&] { tabTo(u"svnPasswordEdit"_s); },
-        [&] { enter(notes.svnPassword); },
+        [&] { enter(inputValues.svnPassword); },
         [&] { continueTo(u"topology"_s); },
         [&] { continueTo(u"changes"_s); },
         [&] { continueTo(u"write"_s); }};
@@ -68,13 +68,14 @@ void KeyboardUser::tabTo(const QString &name)
 void KeyboardUser::continueTo(const QString &step)
 {
     WizardDriver &driver = m_user.driver();
-    const auto tryToReachStep = [&] {
-        // Leaving a page can start a check of the input, which keeps the wizard on that page.
+    const auto advanceTowardsPage = [&] {
+        // Press Alt+Right (Next) on every poll, because the wizard may stay on a page while it
+        // checks the input in the background.
         if (driver.step() != step && driver.isNextEnabled())
             m_user.press(Qt::Key_Right, Qt::AltModifier);
         return driver.step() == step;
     };
-    QTRY_VERIFY2_WITH_TIMEOUT(tryToReachStep(),
+    QTRY_VERIFY2_WITH_TIMEOUT(advanceTowardsPage(),
                               qPrintable(driver.step() + u": "_s + driver.reason()),
                               kBackgroundWorkTimeoutMs);
 }

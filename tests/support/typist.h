@@ -5,7 +5,7 @@
 namespace das::test {
 
 /// The values that a new user enters to set up the seven-node cluster from the guide.
-struct ClusterNotes {
+struct WizardInputValues {
     QString pack; ///< The path of the product pack (a zip file).
     QString databaseHost = QStringLiteral("192.0.2.53");
     QString databasePassword = QStringLiteral("My5ql-secret");
@@ -23,13 +23,13 @@ class KeyboardUser {
 public:
     KeyboardUser();
 
-    SimulatedUser &person() { return m_user; }
+    SimulatedUser &simulatedUser() { return m_user; }
     /// Returns the number of values that were typed or pasted so far.
     int enteredValueCount() const { return m_enteredValueCount; }
 
     /// Fills in all pages from the start page to the deployment page, but does not deploy. Returns
     /// early if the test fails.
-    void planCluster(const ClusterNotes &notes);
+    void planCluster(const WizardInputValues &inputValues);
 
     /// Replaces the text of the focused field by typing `value`.
     void enter(const QString &value);

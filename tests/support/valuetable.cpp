@@ -33,27 +33,27 @@ struct XmlPathStep {
     QString name;
     QString key;
     QString value;
-    bool keyIsAttribute = false;
-    bool isAttribute = false;
+    bool predicateTestsAttribute = false;
+    bool selectsAttribute = false;
 };
 
 Result<QList<XmlPathStep>> parsePath(const QString &path)
 {
     static const QRegularExpression pattern(
         uR"(/(@?)([\w:.-]+)(?:\[(@?)([\w:.-]+)='([^']*)'\])?)"_s);
-    QList<XmlPathStep> found;
+    QList<XmlPathStep> steps;
     qsizetype end = 0;
     for (auto matches = pattern.globalMatch(path); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
         if (match.capturedStart() != end)
             break;
         end = match.capturedEnd();
-        found.append({match.captured(2), match.captured(4), match.captured(5),
+        steps.append({match.captured(2), match.captured(4), match.captured(5),
                       !match.captured(3).isEmpty(), !match.captured(1).isEmpty()});
     }
-    if (found.isEmpty() || end != path.size())
+    if (steps.isEmpty() || end != path.size())
         return fail(u"not a path: "_s + path);
-    return found;
+    return steps;
 }
 
 bool matches(const QDomElement &element, const XmlPathStep &step)
@@ -62,25 +62,25 @@ bool matches(const QDomElement &element, const XmlPathStep &step)
         return false;
     if (step.key.isEmpty())
         return true;
-    return step.keyIsAttribute ? element.attribute(step.key) == step.value
-                               : element.firstChildElement(step.key).text() == step.value;
+    return step.predicateTestsAttribute ? element.attribute(step.key) == step.value
+                                        : element.firstChildElement(step.key).text() == step.value;
 }
 
 QList<QDomNode> matchingChildren(const QDomNode &domNode, const XmlPathStep &step)
 {
-    QList<QDomNode> found;
-    if (step.isAttribute) {
+    QList<QDomNode> matchingNodes;
+    if (step.selectsAttribute) {
         const QDomNode attribute = domNode.attributes().namedItem(step.name);
         if (!attribute.isNull())
-            found.append(attribute);
-        return found;
+            matchingNodes.append(attribute);
+        return matchingNodes;
     }
     for (QDomElement child = domNode.firstChildElement(); !child.isNull();
          child = child.nextSiblingElement()) {
         if (matches(child, step))
-            found.append(child);
+            matchingNodes.append(child);
     }
-    return found;
+    return matchingNodes;
 }
 
 Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
@@ -90,10 +90,10 @@ Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
         return tl::unexpected(pathSteps.error());
     QList<QDomNode> matchedNodes{xml};
     for (const XmlPathStep &step : *pathSteps) {
-        QList<QDomNode> next;
+        QList<QDomNode> nextLevelNodes;
         for (const QDomNode &domNode : std::as_const(matchedNodes))
-            next += matchingChildren(domNode, step);
-        matchedNodes = next;
+            nextLevelNodes += matchingChildren(domNode, step);
+        matchedNodes = nextLevelNodes;
     }
     QStringList values;
     for (const QDomNode &domNode : std::as_const(matchedNodes))
@@ -102,12 +102,12 @@ Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
 }
 
 /// Resolves the escape sequences in a key or value of a properties file.
-QString unescaped(const QString &text)
+QString unescapeProperty(const QString &text)
 {
-    static const QRegularExpression escape(uR"(\\(u([0-9a-fA-F]{4})|.))"_s);
+    static const QRegularExpression escapePattern(uR"(\\(u([0-9a-fA-F]{4})|.))"_s);
     QString unescapedText;
     qsizetype end = 0;
-    for (auto matches = escape.globalMatch(text); matches.hasNext();) {
+    for (auto matches = escapePattern.globalMatch(text); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
         unescapedText += text.mid(end, match.capturedStart() - end);
         end = match.capturedEnd();
@@ -127,19 +127,20 @@ QString unescaped(const QString &text)
 QMap<QString, QString> parseProperties(const QByteArray &bytes)
 {
     static const QRegularExpression lineContinuation(uR"((?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*)"_s);
-    static const QRegularExpression entry(
+    static const QRegularExpression propertyPattern(
         uR"(^[ \t\f]*((?:\\.|[^\\ \t\f:=])+)(?:[ \t\f]*[:=]|[ \t\f]|$)[ \t\f]*(.*)$)"_s);
     QMap<QString, QString> entries;
     const QString text = QString::fromLatin1(bytes).replace(lineContinuation, u"\\1"_s);
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     const QStringList lines = text.split(lineEnd);
     for (const QString &line : lines) {
-        const QString start = line.trimmed();
-        if (start.isEmpty() || start.startsWith(u'#') || start.startsWith(u'!'))
+        const QString trimmedLine = line.trimmed();
+        if (trimmedLine.isEmpty() || trimmedLine.startsWith(u'#') || trimmedLine.startsWith(u'!'))
             continue;
-        const QRegularExpressionMatch match = entry.match(line);
+        const QRegularExpressionMatch match = propertyPattern.match(line);
         if (match.hasMatch())
-            entries.insert(unescaped(match.captured(1)), unescaped(match.captured(2)));
+            entries.insert(unescapeProperty(match.captured(1)),
+                           unescapeProperty(match.captured(2)));
     }
     return entries;
 }
@@ -201,20 +202,20 @@ Result<QList<ExpectedValue>> readValueTable(const QString &name)
     if (!file.open(QFile::ReadOnly))
         return fail(file.errorString(), file.fileName());
     QList<ExpectedValue> table;
-    int number = 0;
+    int lineNumber = 0;
     const QStringList lines = QString::fromUtf8(file.readAll()).split(u'\n');
     for (const QString &line : lines) {
-        ++number;
+        ++lineNumber;
         if (line.trimmed().isEmpty() || line.startsWith(u'#'))
             continue;
         const QStringList columns = line.split(u" | "_s);
         if (columns.size() != 4)
-            return fail(u"expected NODES | FILE | PLACE | VALUES"_s, file.fileName(), number);
+            return fail(u"expected NODES | FILE | PLACE | VALUES"_s, file.fileName(), lineNumber);
         const QString values = columns[3].trimmed();
         table.append({columns[0].trimmed().split(u' ', Qt::SkipEmptyParts), columns[1].trimmed(),
                       columns[2].trimmed(),
                       values == u"(none)" ? QStringList() : values.split(u" ; "_s),
-                      u"%1.txt:%2"_s.arg(name).arg(number)});
+                      u"%1.txt:%2"_s.arg(name).arg(lineNumber)});
     }
     return table;
 }

@@ -13,17 +13,19 @@ namespace das::test {
 /// tests/data/values, in the format "NODES | FILE | PLACE | VALUES".
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    /// The path relative to the installation folder. It names a folder if `place` is kChangedFiles.
+    /// The path relative to the installation folder. It names a folder if `place` is
+    /// kChangedFilesMarker.
     QString file;
-    /// The XML path, property key or Java option to look up (see valuesAt()), or kChangedFiles.
+    /// The XML path, property key or Java option to look up (see valuesAt()), or
+    /// kChangedFilesMarker.
     QString place;
     QStringList values;
     QString where; ///< The source of the line for failure messages, such as "table.txt:12".
 };
 
-/// A special value of ExpectedValue::place. Such a table row lists the files that the node bundle
-/// must contain in a folder, instead of the values in one file.
-inline constexpr QStringView kChangedFiles = u"(changed files)";
+/// Marks a row of an expected-values table that lists file names instead of configuration values.
+/// The node bundle must contain these files in the folder that the row names.
+inline constexpr QStringView kChangedFilesMarker = u"(changed files)";
 
 /// Reads tests/data/values/NAME.txt. Fails if it is unreadable or a line lacks four columns.
 ///

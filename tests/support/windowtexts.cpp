@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kMaxRows = 60;
+constexpr int kMaxInspectedRows = 60;
 
 QList<QWidget *> visibleWidgets(QWidget &window)
 {
@@ -35,25 +35,26 @@ QList<QWidget *> visibleWidgets(QWidget &window)
 class TextCollector {
 public:
     explicit TextCollector(const QWidget &widget)
-        : m_place(QString::fromLatin1(widget.metaObject()->className()) + u' ' +
-                  widget.objectName())
+        : m_widgetDescription(QString::fromLatin1(widget.metaObject()->className()) + u' ' +
+                              widget.objectName())
     {
     }
 
-    void add(const QString &text, const QString &kind)
+    void addText(const QString &text, const QString &kind)
     {
         if (!text.trimmed().isEmpty())
-            texts.append({text, m_place + u", "_s + kind});
+            texts.append({text, m_widgetDescription + u", "_s + kind});
     }
-    void addModel(const QAbstractItemModel &model, const QModelIndex &parent, bool hasHeader)
+    void addItemModelTexts(const QAbstractItemModel &model, const QModelIndex &parent,
+                           bool hasHeader)
     {
         for (int column = 0; column < model.columnCount(parent); ++column) {
             if (hasHeader)
-                add(model.headerData(column, Qt::Horizontal).toString(), u"header"_s);
-            for (int row = 0; row < std::min(model.rowCount(parent), kMaxRows); ++row) {
+                addText(model.headerData(column, Qt::Horizontal).toString(), u"header"_s);
+            for (int row = 0; row < std::min(model.rowCount(parent), kMaxInspectedRows); ++row) {
                 const QModelIndex index = model.index(row, column, parent);
-                add(index.data().toString(), u"cell"_s);
-                add(index.data(Qt::ToolTipRole).toString(), u"tool tip of a cell"_s);
+                addText(index.data().toString(), u"cell"_s);
+                addText(index.data(Qt::ToolTipRole).toString(), u"tool tip of a cell"_s);
             }
         }
     }
@@ -61,7 +62,7 @@ public:
     QList<WindowText> texts;
 
 private:
-    QString m_place;
+    QString m_widgetDescription;
 };
 
 /// Returns whether `widget` is an action button inside a line edit, which shows only its icon.
@@ -104,22 +105,22 @@ QList<WindowText> textsOf(QWidget &window)
     for (QWidget *widget : visibleWidgets(window)) {
         TextCollector collector(*widget);
         if (!isInCommandBlock(*widget))
-            collector.add(textOf(*widget), u"text"_s);
-        collector.add(widget->toolTip(), u"tool tip"_s);
-        collector.add(widget->accessibleName(), u"name"_s);
-        collector.add(widget->accessibleDescription(), u"description"_s);
+            collector.addText(textOf(*widget), u"text"_s);
+        collector.addText(widget->toolTip(), u"tool tip"_s);
+        collector.addText(widget->accessibleName(), u"name"_s);
+        collector.addText(widget->accessibleDescription(), u"description"_s);
         if (const auto *edit = qobject_cast<const QLineEdit *>(widget))
-            collector.add(edit->placeholderText(), u"placeholder"_s);
+            collector.addText(edit->placeholderText(), u"placeholder"_s);
         if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {
             for (int i = 0; i < tabs->count(); ++i)
-                collector.add(tabs->tabText(i), u"tab"_s);
+                collector.addText(tabs->tabText(i), u"tab"_s);
         }
         if (const auto *combo = qobject_cast<const QComboBox *>(widget))
-            collector.addModel(*combo->model(), {}, false);
+            collector.addItemModelTexts(*combo->model(), {}, false);
         const auto *view = qobject_cast<const QAbstractItemView *>(widget);
         if (view != nullptr && view->model() != nullptr &&
             qobject_cast<const QHeaderView *>(widget) == nullptr)
-            collector.addModel(*view->model(), {}, true);
+            collector.addItemModelTexts(*view->model(), {}, true);
         texts += collector.texts;
     }
     return texts;
@@ -127,7 +128,7 @@ QList<WindowText> textsOf(QWidget &window)
 
 QList<WindowText> truncatedTexts(QWidget &window)
 {
-    QList<WindowText> truncatedItems;
+    QList<WindowText> truncatedWidgetTexts;
     for (const QWidget *widget : visibleWidgets(window)) {
         const QString text = textOf(*widget);
         const auto *tabs = qobject_cast<const QTabBar *>(widget);
@@ -138,39 +139,39 @@ QList<WindowText> truncatedTexts(QWidget &window)
             isLineEditAction(*widget))
             continue;
         if (widget->sizeHint().width() > widget->width())
-            truncatedItems.append(
+            truncatedWidgetTexts.append(
                 {text, u"%1 %2: %3 px of %4"_s
                            .arg(QString::fromLatin1(widget->metaObject()->className()),
                                 widget->objectName())
                            .arg(widget->width())
                            .arg(widget->sizeHint().width())});
     }
-    return truncatedItems;
+    return truncatedWidgetTexts;
 }
 
 QList<WindowText> duplicateMnemonics(QWidget &window)
 {
-    QHash<QKeySequence, QString> usedMnemonics;
+    QHash<QKeySequence, QString> textByMnemonic;
     QList<WindowText> duplicates;
-    const auto checkMnemonic = [&usedMnemonics, &duplicates](const QString &text,
-                                                             const QWidget &widget) {
-        const QKeySequence keys = QKeySequence::mnemonic(text);
-        if (keys.isEmpty())
+    const auto recordMnemonic = [&textByMnemonic, &duplicates](const QString &text,
+                                                               const QWidget &widget) {
+        const QKeySequence mnemonic = QKeySequence::mnemonic(text);
+        if (mnemonic.isEmpty())
             return;
-        if (usedMnemonics.contains(keys))
-            duplicates.append({text, keys.toString() + u" of "_s + widget.objectName() +
-                                         u" is also that of "_s + usedMnemonics[keys]});
-        usedMnemonics.insert(keys, text);
+        if (textByMnemonic.contains(mnemonic))
+            duplicates.append({text, mnemonic.toString() + u" of "_s + widget.objectName() +
+                                         u" is also that of "_s + textByMnemonic[mnemonic]});
+        textByMnemonic.insert(mnemonic, text);
     };
     for (const QWidget *widget : visibleWidgets(window)) {
         const auto *label = qobject_cast<const QLabel *>(widget);
         const bool isElidedLabel = qobject_cast<const ElidedLabel *>(widget) != nullptr;
         if (isElidedLabel || (label != nullptr && label->buddy() == nullptr))
             continue;
-        checkMnemonic(textOf(*widget), *widget);
+        recordMnemonic(textOf(*widget), *widget);
         if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {
             for (int i = 0; i < tabs->count(); ++i)
-                checkMnemonic(tabs->tabText(i), *widget);
+                recordMnemonic(tabs->tabText(i), *widget);
         }
     }
     return duplicates;

@@ -106,8 +106,8 @@ void WizardDriver::fill(const QString &name, const QString &text)
     field->setFocus();
     if (auto *edit = qobject_cast<QLineEdit *>(field))
         edit->selectAll();
-    else if (auto *box = qobject_cast<QAbstractSpinBox *>(field))
-        box->selectAll();
+    else if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(field))
+        spinBox->selectAll();
     if (text.isEmpty())
         QTest::keyClick(field, Qt::Key_Delete);
     else

@@ -23,7 +23,7 @@ public:
     void openFile(const QString &title, const QString &filter, const QString &fileCategory,
                   const PathCallback &answer) override;
     void saveFile(const QString &title, const QString &filter, const QString &fileCategory,
-                  const QString &proposal, const PathCallback &answer) override;
+                  const QString &proposedFileName, const PathCallback &answer) override;
     void chooseFolder(const QString &title, const QString &fileCategory,
                       const PathCallback &answer) override;
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;

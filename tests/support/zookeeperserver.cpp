@@ -16,18 +16,18 @@ void ignoreEvent(zhandle_t *, int, int, const char *, void *) {}
 void ignoreLog(const char *) {}
 
 /// A client session with the ZooKeeper server on 127.0.0.1. The destructor closes the session.
-class Session {
+class ZooKeeperSession {
 public:
-    explicit Session(int port)
+    explicit ZooKeeperSession(int port)
         : m_handle(zookeeper_init2(("127.0.0.1:" + QByteArray::number(port)).constData(),
                                    ignoreEvent, 10'000, nullptr, nullptr, 0, ignoreLog))
     {
         if (!QTest::qWaitFor([this] { return zoo_state(m_handle) == ZOO_CONNECTED_STATE; }, 20'000))
             qWarning("ZooKeeper gives no session");
     }
-    ~Session() { zookeeper_close(m_handle); }
-    Session(const Session &) = delete;
-    Session &operator=(const Session &) = delete;
+    ~ZooKeeperSession() { zookeeper_close(m_handle); }
+    ZooKeeperSession(const ZooKeeperSession &) = delete;
+    ZooKeeperSession &operator=(const ZooKeeperSession &) = delete;
 
     bool write(const QByteArray &path, const QByteArray &data)
     {
@@ -93,12 +93,12 @@ void ZooKeeperServer::thaw()
 
 bool writeZnode(int port, const QString &path, const QByteArray &data)
 {
-    return Session(port).write(path.toUtf8(), data);
+    return ZooKeeperSession(port).write(path.toUtf8(), data);
 }
 
 bool removeZnode(int port, const QString &path)
 {
-    return Session(port).remove(path.toUtf8());
+    return ZooKeeperSession(port).remove(path.toUtf8());
 }
 
 } // namespace das::test

@@ -29,7 +29,7 @@ class SampleWizard {
 public:
     SampleWizard()
     {
-        const test::CliRun run = test::runVerb({u"sample"_s, u"--out"_s, m_folder.path()});
+        const test::CliRun run = test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()});
         QCOMPARE(run.exitCode, 0);
         QVERIFY_OK(driver.session().open(m_folder.filePath(u"sample.dasplan"_s)));
         driver.wizard().resize(1180, 800);

@@ -25,8 +25,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::Gate;
 using test::hangingTask;
+using test::ResultSemaphore;
 using test::ScriptedCheck;
 using test::scriptedTask;
 
@@ -57,7 +57,7 @@ QList<ScriptedCheck> mysqlScript()
              {{u"advised"_s, 2200}}}};
 }
 
-ProbeTask mysqlTask(const QList<ScriptedCheck> &script, const Gate &gate = {})
+ProbeTask mysqlTask(const QList<ScriptedCheck> &script, const ResultSemaphore &gate = {})
 {
     return scriptedTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script,
                         gate);
@@ -132,7 +132,7 @@ class TestConnectionPanel : public QObject {
 private slots:
     void each_state_has_its_button_and_status_text()
     {
-        const Gate gate = std::make_shared<QSemaphore>();
+        const ResultSemaphore gate = std::make_shared<QSemaphore>();
         Window window(u"databases"_s, {mysqlTask(mysqlScript(), gate)});
         QCOMPARE(window.button(), u"Test connection"_s);
         QCOMPARE(window.status(), u"Not tested"_s);

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::Gate;
+using test::ResultSemaphore;
 using test::scriptedTask;
 
 namespace {
@@ -58,7 +58,7 @@ struct Scene {
         QTRY_COMPARE(counts().running, 0);
     }
 
-    Gate gate;
+    ResultSemaphore gate;
     ProbeStatus signIn = ProbeStatus::Passed;
     PlanSession session;
 };

@@ -41,7 +41,7 @@ class SampleWizard {
 public:
     SampleWizard()
     {
-        const test::CliRun run = test::runVerb({u"sample"_s, u"--out"_s, m_folder.path()});
+        const test::CliRun run = test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()});
         QCOMPARE(run.exitCode, 0);
         plan = m_folder.filePath(u"sample.dasplan"_s);
         QVERIFY_OK(driver.session().open(plan));
@@ -102,8 +102,8 @@ private slots:
         secrets.write(R"({"mysql.password":"mysql-pass","svn.password":"svn-pass"})");
         secrets.close();
         const test::CliRun run =
-            test::runVerb({u"bundle"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s),
-                           u"--secrets"_s, secrets.fileName()});
+            test::runCliCommand({u"bundle"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s),
+                                 u"--secrets"_s, secrets.fileName()});
         QVERIFY2(run.exitCode == 0, run.err.constData());
         const QMap<QString, QByteArray> written = filesIn(sample.path(u"wizard"_s));
         QCOMPARE_GT(written.size(), 7);
@@ -122,7 +122,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
-        const test::CliRun run = test::runVerb(
+        const test::CliRun run = test::runCliCommand(
             {u"bundle"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s), u"--full"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
@@ -157,7 +157,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         sample.driver.saveScreenshot(u"write-ansible-done"_s);
         const test::CliRun run =
-            test::runVerb({u"ansible"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s)});
+            test::runCliCommand({u"ansible"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s)});
         QVERIFY2(run.exitCode == 0, run.err.constData());
         const QMap<QString, QByteArray> written = filesIn(sample.path(u"wizard"_s));
         QVERIFY(written.contains(u"site.yml"_s));

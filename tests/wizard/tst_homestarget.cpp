@@ -115,7 +115,7 @@ private slots:
         QVERIFY(sample.page()->validatePage());
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
-        const test::CliRun run = test::runVerb({u"diff"_s, sample.planFile()});
+        const test::CliRun run = test::runCliCommand({u"diff"_s, sample.planFile()});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
         QVERIFY2(run.exitCode == 0, run.out.constData());
@@ -210,7 +210,7 @@ private slots:
         sample.write();
         const QString carbon = sample.home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
-        QVERIFY_OK(writeFile(carbon, edited, kPublicFile));
+        QVERIFY_OK(writeFile(carbon, edited, kPublicFileMode));
         sample.driver.click(u"writeRemedyButton"_s);
         sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
         QTRY_VERIFY2_WITH_TIMEOUT(
@@ -248,7 +248,7 @@ private slots:
         sample.givePasswords();
         const QString carbon = sample.home(u"dashboard"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
-        QVERIFY_OK(writeFile(carbon, edited, kPublicFile));
+        QVERIFY_OK(writeFile(carbon, edited, kPublicFileMode));
         sample.stock = test::snapshotTree(sample.homes());
         QVERIFY(!sample.page()->validatePage());
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"The deployment failed"_s,
@@ -281,7 +281,7 @@ private slots:
     {
         WizardWithHomes sample;
         QVERIFY_OK(writeFile(sample.home(u"indexer1"_s) + u"/bin/version.txt"_s,
-                             "WSO2 Data Analytics Server v3.1.0", kPublicFile));
+                             "WSO2 Data Analytics Server v3.1.0", kPublicFileMode));
         sample.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         sample.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
         QTRY_VERIFY2(sample.headline().contains(u"cannot be changed"_s) ||

@@ -33,7 +33,7 @@ private slots:
         const auto zip = zipOf(
             {{u"META-INF/MANIFEST.MF"_s, "Manifest-Version: 1.0\n"}, {u"org/A.class"_s, "x"}});
         QVERIFY_OK(zip);
-        QVERIFY_OK(writeFile(jar, zip->bytes, kPublicFile));
+        QVERIFY_OK(writeFile(jar, zip->bytes, kPublicFileMode));
         QTRY_COMPARE(driver.session().plan().connection().driverJar, jar);
         QVERIFY(!driver.find(u"downloadJarsButton"_s)->isVisible());
     }

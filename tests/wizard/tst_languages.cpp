@@ -124,8 +124,8 @@ private slots:
         walk.visit([&](SetupWizard &wizard, const QString &page) {
             QList<test::WindowText> plain;
             for (const test::WindowText &each : test::textsOf(wizard)) {
-                seen += each.text.contains(test::kPseudoBegin) ? 1 : 0;
-                if (!each.text.contains(test::kPseudoBegin) && !isValue(each.text, plan))
+                seen += each.text.contains(test::kPseudoOpeningBracket) ? 1 : 0;
+                if (!each.text.contains(test::kPseudoOpeningBracket) && !isValue(each.text, plan))
                     plain.append(each);
             }
             missing += describe(page, plain);

@@ -19,7 +19,7 @@ namespace das {
 
 using test::HostileField;
 using test::HostileValue;
-using test::kHarmless;
+using test::kHarmlessValue;
 
 namespace {
 
@@ -39,7 +39,7 @@ QStringList shownText(const QString &markdown)
 /// The runbook, and the README of a node that runs Spark; empty where the plan is refused.
 QStringList documentsOf(const ClusterPlan &plan)
 {
-    const ProductProfile &profile = *profileById(kSamplePackProduct);
+    const ProductProfile &profile = *profileById(kSamplePackProductId);
     for (const Issue &issue : validate(plan, &profile)) {
         if (issue.severity == Severity::Error)
             return {};
@@ -73,7 +73,7 @@ private slots:
         const HostileField &hostile = test::hostileFields()[field];
         const QTemporaryDir folder;
         const QStringList harmless =
-            documentsOf(test::hostilePlan(hostile, kHarmless, folder.path()));
+            documentsOf(test::hostilePlan(hostile, kHarmlessValue, folder.path()));
         for (const HostileValue &value : test::hostileValues()) {
             const ClusterPlan tried = test::hostilePlan(hostile, value.value, folder.path());
             const QStringList shown = documentsOf(tried);
@@ -82,7 +82,7 @@ private slots:
             if (shown.isEmpty() || (isCut && value.value.contains(u'/')))
                 continue; // refused; or the name of a jar would be a part of it
             QStringList expected = harmless;
-            expected.replaceInStrings(kHarmless, value.value);
+            expected.replaceInStrings(kHarmlessValue, value.value);
             QCOMPARE(shown.size(), expected.size());
             for (qsizetype i = 0; i < shown.size(); ++i)
                 QCOMPARE(shown[i], expected[i]);

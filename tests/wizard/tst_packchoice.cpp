@@ -37,7 +37,7 @@ QString packFolder(const test::PrivateSettings &files, const QString &versionLin
     const QString folder = files.path(u"pack"_s);
     QDir().mkpath(folder + u"/bin"_s);
     const auto written =
-        writeFile(folder + u"/bin/version.txt"_s, versionLine.toUtf8(), kPublicFile);
+        writeFile(folder + u"/bin/version.txt"_s, versionLine.toUtf8(), kPublicFileMode);
     return written ? folder : QString();
 }
 
@@ -48,12 +48,12 @@ QString samplePackWith(const test::PrivateSettings &files, const QStringList &ex
     const std::unique_ptr<PackSource> pack = samplePack();
     for (const QString &path : samplePackFiles()) {
         QDir().mkpath(folder + u'/' + path.section(u'/', 0, -2));
-        if (!writeFile(folder + u'/' + path, (*pack->read(path))->bytes, kPublicFile))
+        if (!writeFile(folder + u'/' + path, (*pack->read(path))->bytes, kPublicFileMode))
             return {};
     }
     for (const QString &path : extraFiles) {
         QDir().mkpath(folder + u'/' + path.section(u'/', 0, -2));
-        if (!writeFile(folder + u'/' + path, "x", kPublicFile))
+        if (!writeFile(folder + u'/' + path, "x", kPublicFileMode))
             return {};
     }
     return folder;
@@ -112,7 +112,7 @@ void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
     QVERIFY(!driver.isNextEnabled()); // it is being read
     QTRY_VERIFY(driver.isNextEnabled());
     QCOMPARE(driver.session().plan().source, *zip);
-    QCOMPARE(driver.session().plan().product, kSamplePackProduct);
+    QCOMPARE(driver.session().plan().product, kSamplePackProductId);
     QTRY_COMPARE(seenTexts(driver, u"recognisedTitle"_s),
                  QStringList{u"WSO2 Data Analytics Server 3.0.0"_s});
     QCOMPARE(driver.session().undoStack().count(), 1);
@@ -125,7 +125,7 @@ void TestPackChoice::typing_a_path_is_one_undo_step()
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     const QString folder = samplePackWith(driver.files(), {});
     driver.fill(u"sourceEdit"_s, folder);
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
+    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QCOMPARE(driver.session().plan().source, folder);
     QCOMPARE(driver.session().undoStack().count(), 1);
 }
@@ -143,7 +143,7 @@ void TestPackChoice::zip_can_be_dropped()
     QDropEvent drop(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
     QApplication::sendEvent(driver.wizard().page(u"start"_s), &drop);
     QVERIFY(drop.isAccepted());
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
+    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QCOMPARE(driver.session().plan().source, *zip);
 }
 
@@ -166,7 +166,7 @@ void TestPackChoice::sample_pack_is_written_beside_the_plan()
     const QString expected = driver.files().path(u"wso2das-3.0.0-sample.zip"_s);
     QCOMPARE(driver.session().plan().source, expected);
     QVERIFY(QFileInfo::exists(expected));
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
+    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QVERIFY(!isSeen(driver.find(u"samplePackButton"_s)));
 }
 
@@ -176,7 +176,7 @@ void TestPackChoice::sample_pack_without_a_plan_file_goes_to_the_data_folder()
     driver.click(u"samplePackButton"_s);
     QVERIFY(QFileInfo(driver.session().plan().source).isAbsolute());
     QVERIFY(QFileInfo::exists(driver.session().plan().source));
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
+    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
 }
 
 void TestPackChoice::unusable_pack_disables_next_data()
@@ -202,7 +202,7 @@ void TestPackChoice::unusable_pack_disables_next()
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
     QString path = driver.files().path(u"pack.zip"_s);
     if (versionLine.isEmpty())
-        QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFile));
+        QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFileMode));
     else
         path = packFolder(driver.files(), versionLine);
     driver.fill(u"sourceEdit"_s, path);
@@ -219,7 +219,7 @@ void TestPackChoice::pack_without_a_version_asks_for_the_version()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     const QString folder = samplePackWith(driver.files(), {});
-    QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s, "${product.name} v1", kPublicFile));
+    QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s, "${product.name} v1", kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
     QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
                  QStringList{u"Which version is this pack?"_s});
@@ -262,7 +262,7 @@ void TestPackChoice::pack_of_another_version_offers_its_product()
     QCOMPARE(driver.session().plan().product, u"wso2das-3.1.0"_s);
     QVERIFY(!driver.isNextEnabled());
     driver.click(u"useProductButton"_s);
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
+    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QTRY_VERIFY(driver.isNextEnabled());
     QTRY_VERIFY(seenTexts(driver, u"noticeTitle"_s).isEmpty());
 }
@@ -297,7 +297,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     files.append(u"repository/conf/etc/tasks-config.xml"_s); // the sample pack is of 3.0.0
     const QString folder = samplePackWith(driver.files(), files);
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
-                         "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFile));
+                         "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
     QTRY_VERIFY(!seenTexts(driver, u"recognisedTitle"_s).isEmpty());
     const QStringList notices = seenTexts(driver, u"noticeTitle"_s);

@@ -89,7 +89,7 @@ private slots:
     void damaged_recovery_file_is_ignored()
     {
         const QTemporaryDir folder;
-        QVERIFY(writeFile(folder.filePath(u"recovery-1.json"_s), "{\"plan\":", kPrivateFile)
+        QVERIFY(writeFile(folder.filePath(u"recovery-1.json"_s), "{\"plan\":", kPrivateFileMode)
                     .has_value());
         PlanSession session;
         QVERIFY(!PlanRecovery(session, folder.path()).findAbandonedPlan().has_value());

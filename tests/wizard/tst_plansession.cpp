@@ -201,7 +201,7 @@ private slots:
 
         ClusterPlan other = session.plan();
         other.nodes.removeLast();
-        QVERIFY_OK(writeFile(path, planToJson(other), kPublicFile)); // as das-setup import does
+        QVERIFY_OK(writeFile(path, planToJson(other), kPublicFileMode)); // as das-setup import does
         QVERIFY_OK(session.open(path));
         QVERIFY(!session.updatesDerivedValues());
 
@@ -226,12 +226,12 @@ private slots:
     {
         PlanSession session;
         session.start(createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
-        const JarSurvey driver{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
-                               .kind = JarKind::ConnectorJ,
-                               .version = QVersionNumber(5, 1, 49),
-                               .wasRead = true};
-        session.setHomeAndJarSurveys({},
-                                     {.inPlan = {{driver.path, driver}}, .discovered = {driver}});
+        const JarInfo driver{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
+                             .kind = JarKind::ConnectorJ,
+                             .version = QVersionNumber(5, 1, 49),
+                             .wasManifestRead = true};
+        session.setHomeAndJarSurveys(
+            {}, {.inPlan = {{driver.path, driver}}, .discoveredJars = {driver}});
         QCOMPARE(session.plan().connection().driverJar, driver.path);
         QVERIFY(!session.isModified());
         QVERIFY(isUneditedInitialPlan(session.plan()));
@@ -313,7 +313,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"broken.dasplan"_s);
-        QVERIFY_OK(writeFile(path, "{", kPublicFile));
+        QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
         PlanSession session;
         setDomain(session, u"a"_s);
         QVERIFY_ERROR(session.open(path), u"broken.dasplan"_s);

@@ -75,7 +75,8 @@ private slots:
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
         QVERIFY(m_folder.isValid());
         m_plan = test::samplePlanWithHomes(m_folder.path());
-        const test::CliRun run = test::runVerb({u"apply"_s, test::samplePlanFile(m_folder.path())});
+        const test::CliRun run =
+            test::runCliCommand({u"apply"_s, test::samplePlanFile(m_folder.path())});
         QVERIFY2(run.exitCode == 0, run.err.constData());
     }
 
@@ -136,11 +137,11 @@ private slots:
         QVERIFY_OK(before);
         QByteArray changed = *before;
         changed.replace("wso2.qa.das.domain", "wso2.carbon.domain");
-        QVERIFY_OK(writeFile(home + kAxis2, changed, kPublicFile));
+        QVERIFY_OK(writeFile(home + kAxis2, changed, kPublicFileMode));
         WizardDriver driver(begun());
         read(driver, homesOf(m_plan));
         auto *list = driver.find<IssuesView>(u"readingList"_s);
-        QVERIFY_OK(writeFile(home + kAxis2, *before, kPublicFile));
+        QVERIFY_OK(writeFile(home + kAxis2, *before, kPublicFileMode));
 
         driver.saveScreenshot(u"start-reading-findings"_s);
         const IssueRow first = list->rows().first();
@@ -229,10 +230,10 @@ private slots:
             file,
             QByteArray(before).replace("\"localMemberHost\">" + m_plan.nodes[5].ip.toUtf8(),
                                        "\"localMemberHost\">" + m_plan.nodes[4].ip.toUtf8()),
-            kPublicFile));
+            kPublicFileMode));
         WizardDriver driver(begun());
         read(driver, homesOf(m_plan));
-        QVERIFY_OK(writeFile(file, before, kPublicFile));
+        QVERIFY_OK(writeFile(file, before, kPublicFileMode));
         auto *list = driver.find<IssuesView>(u"readingList"_s);
         const qsizetype count = list->rows().size();
         const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::planKey);

@@ -23,7 +23,7 @@ struct PageWithKeyring {
                              KeyringReply::Kind refusal = KeyringReply::Done)
     {
         ring.entries = entries;
-        ring.refusal = refusal;
+        ring.replyStatus = refusal;
         RememberedPasswords::of(screen.session).setKeyring(ring);
         settle();
     }
@@ -104,12 +104,12 @@ void TestRememberedPasswords::changing_host_or_user_looks_up_its_own_password()
 {
     const DatabasesScene databases(
         {{kMysqlKey, u"s3cret"_s}, {u"mysql://root@db2:3306"_s, u"two"_s}});
-    const int before = databases.ring.reads;
+    const int before = databases.ring.readCount;
     databases.screen.fill("mysqlHostEdit", u"db2"_s);
     QCOMPARE(databases.databasePassword(), QString());
     databases.settle();
     QCOMPARE(databases.databasePassword(), u"two"_s);
-    QCOMPARE(databases.ring.reads, before + 1); // not for each letter
+    QCOMPARE(databases.ring.readCount, before + 1); // not for each letter
     databases.screen.fill("mysqlUserEdit", u"das"_s);
     databases.settle();
     QCOMPARE(databases.databasePassword(), QString());
@@ -179,7 +179,7 @@ void TestRememberedPasswords::reply_for_a_destroyed_session_is_ignored()
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         RememberedPasswords::of(session).setKeyring(ring);
-        QTRY_COMPARE(ring.reads, 2);
+        QTRY_COMPARE(ring.readCount, 2);
     }
     QTest::qWait(50);
 }

@@ -84,9 +84,9 @@ public:
         for (const auto &[name, script] : {std::pair{u"ansible-playbook"_s, kAnsible},
                                            {u"ssh"_s, kSsh},
                                            {u"ssh-keyscan"_s, kScan}})
-            QVERIFY_OK(writeFile(path(name), script, kPrivateFile | QFile::ExeOwner));
+            QVERIFY_OK(writeFile(path(name), script, kPrivateFileMode | QFile::ExeOwner));
         qputenv("PATH", m_folder.path().toUtf8() + ':' + m_path);
-        QCOMPARE(test::runVerb({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, 0);
+        QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, 0);
         QVERIFY_OK(driver.session().open(path(u"sample.dasplan"_s)));
         driver.wizard().resize(1180, 800);
         QVERIFY(driver.wizard().goToStep(u"write"_s));
@@ -117,7 +117,7 @@ public:
     /// What the next look at the nodes says, by its playbook.
     void see(const QString &playbook, const QByteArray &events = {}) const
     {
-        QVERIFY_OK(writeFile(path(playbook), events, kPublicFile));
+        QVERIFY_OK(writeFile(path(playbook), events, kPublicFileMode));
     }
     void seeAll()
     {
@@ -129,7 +129,7 @@ public:
     {
         const QString said =
             everyNode == "joined"_L1 ? u"WSO2 Carbon started in 49 sec"_s : QString();
-        QVERIFY_OK(writeFile(path(u"events"_s), eventsOf(everyNode, said) + more, kPublicFile));
+        QVERIFY_OK(writeFile(path(u"events"_s), eventsOf(everyNode, said) + more, kPublicFileMode));
     }
     /// The same of nodes whose files were changed.
     void sayWritten(const QString &everyNode) const
@@ -139,7 +139,7 @@ public:
         for (const NodePlan &node : plan().nodes)
             events += milestone(node.id, u"written"_s).replace("}", R"(, "changed": true})");
         QVERIFY_OK(writeFile(path(u"events"_s), events + readFile(path(u"events"_s)).value(),
-                             kPublicFile));
+                             kPublicFileMode));
     }
     /// Presses Next twice for running nodes whose cluster.json is `memory`. Declines the question
     /// of the second press and returns it.
@@ -375,7 +375,7 @@ private slots:
         sample.givePasswords();
         sample.seeAll();
         sample.say(u"configured"_s, milestone(u"receiver1"_s, u"joined"_s));
-        QVERIFY_OK(writeFile(sample.path(u"waits"_s), {}, kPublicFile));
+        QVERIFY_OK(writeFile(sample.path(u"waits"_s), {}, kPublicFileMode));
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.icon(0, RolloutModel::JoinedColumn), u"ok"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -427,7 +427,7 @@ private slots:
         QByteArray found;
         for (const NodePlan &node : sample.plan().nodes)
             found += survey(node.id);
-        QVERIFY_OK(writeFile(sample.path(u"survey"_s), found, kPublicFile));
+        QVERIFY_OK(writeFile(sample.path(u"survey"_s), found, kPublicFileMode));
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will change, one after another"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -443,7 +443,7 @@ private slots:
                                  R"({"event": "failed", "host": "indexer2", "said": "no line"})"
                                  "\n" +
                                  milestone(u"indexer2"_s, u"joined"_s),
-                             kPublicFile));
+                             kPublicFileMode));
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"indexer2: no line"_s,
                                   test::kBackgroundWorkTimeoutMs);

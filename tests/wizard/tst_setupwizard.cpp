@@ -436,7 +436,7 @@ private slots:
         QCOMPARE(driver.dialogs().shown.filter(u"changed on disk"_s), QStringList());
 
         const QByteArray others = *readFile(path) + "\n";
-        QVERIFY_OK(writeFile(path, others, kPublicFile));
+        QVERIFY_OK(writeFile(path, others, kPublicFileMode));
         driver.fill(u"aEdit"_s, u"more"_s);
         driver.dialogs().yesAnswer = false;
         driver.wizard().files().save();
@@ -455,7 +455,7 @@ private slots:
         Driver driver;
         const QString path = driver.files().path(u"dropped.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFile));
+        QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(path)});
         QDragEnterEvent enter(QPoint(10, 10), Qt::CopyAction, &data, Qt::LeftButton,
@@ -471,7 +471,7 @@ private slots:
     {
         Driver driver;
         const QString path = driver.files().path(u"broken.dasplan"_s);
-        QVERIFY_OK(writeFile(path, "{", kPublicFile));
+        QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
         driver.wizard().files().open(path);
         QCOMPARE(driver.dialogs().shown.size(), 1);
         QVERIFY(driver.dialogs().shown.first().contains(u"broken.dasplan"_s));

@@ -180,7 +180,7 @@ private slots:
         QVERIFY_OK(zip);
         driver.dialogs().path = *zip;
         driver.click(u"chooseZipButton"_s);
-        QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
+        QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
         QCOMPARE(driver.session().plan().source, *zip);
         QCOMPARE(driver.step(), u"start"_s);
         QCOMPARE(driver.session().undoStack().count(), 1);
@@ -190,7 +190,7 @@ private slots:
     {
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         const QString path = driver.files().path(u"pack.zip"_s);
-        QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFile));
+        QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFileMode));
         driver.dialogs().path = path;
         driver.click(u"chooseZipButton"_s);
         QTRY_COMPARE(driver.reason(), u"Choose another pack"_s);
@@ -201,7 +201,7 @@ private slots:
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         const QString path = driver.files().path(u"orders.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFile));
+        QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
         addRecentPlan(path);
         driver.wizard().hide();
         driver.wizard().show();
@@ -219,7 +219,7 @@ private slots:
     {
         const test::PrivateSettings settings;
         const QString path = settings.path(u"gone.dasplan"_s);
-        QVERIFY_OK(writeFile(path, "{}", kPublicFile));
+        QVERIFY_OK(writeFile(path, "{}", kPublicFileMode));
         addRecentPlan(path);
         QCOMPARE(recentPlans(), QStringList{path});
         QVERIFY(QFile::remove(path));
@@ -230,7 +230,7 @@ private slots:
     {
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         const QString path = driver.files().path(u"orders.dasplan"_s);
-        QVERIFY_OK(writeFile(path, planToJson(begun(Pattern::Custom, true)), kPublicFile));
+        QVERIFY_OK(writeFile(path, planToJson(begun(Pattern::Custom, true)), kPublicFileMode));
         driver.dialogs().path = path;
         driver.click(u"openPlanButton"_s);
         QCOMPARE(driver.session().plan(), begun(Pattern::Custom, true));

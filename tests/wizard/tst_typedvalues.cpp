@@ -26,23 +26,23 @@ private slots:
     void seven_node_plan_needs_few_typed_values()
     {
         test::KeyboardUser typist;
-        const Result<QString> pack = writeSamplePack(typist.person().path(u"packs"_s));
+        const Result<QString> pack = writeSamplePack(typist.simulatedUser().path(u"packs"_s));
         QVERIFY_OK(pack);
-        const ClusterPlan guide = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
-        test::ClusterNotes notes{.pack = *pack};
+        const ClusterPlan guide = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
+        test::WizardInputValues notes{.pack = *pack};
         for (const NodePlan &node : guide.nodes)
             notes.addresses.append(node.ip);
         typist.planCluster(notes);
         if (QTest::currentTestFailed())
             return;
-        test::WizardDriver &driver = typist.person().driver();
+        test::WizardDriver &driver = typist.simulatedUser().driver();
         QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(), qPrintable(driver.reason()),
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY2(typist.enteredValueCount() <= kMaxTyped,
                  qPrintable(QString::number(typist.enteredValueCount())));
 
-        const ClusterPlan &plan = typist.person().plan();
-        QCOMPARE(plan.product, kSamplePackProduct);
+        const ClusterPlan &plan = typist.simulatedUser().plan();
+        QCOMPARE(plan.product, kSamplePackProductId);
         QCOMPARE(plan.nodes.size(), guide.nodes.size());
         for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
             const NodePlan &node = plan.nodes[i];

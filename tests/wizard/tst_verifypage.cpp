@@ -321,7 +321,7 @@ private slots:
         sample.driver.click(u"copyReportButton"_s);
         QStringList report = QGuiApplication::clipboard()->text().split(u'\n');
         save(sample.path(u"a.dasplan"_s), planToJson(sample.plan));
-        const test::CliRun run = test::runVerb({u"verify"_s, sample.path(u"a.dasplan"_s)});
+        const test::CliRun run = test::runCliCommand({u"verify"_s, sample.path(u"a.dasplan"_s)});
         QStringList printed = QString::fromUtf8(run.out + run.err).split(u'\n');
         QCOMPARE_GT(report.size(), 8);
         report.removeAll({});

@@ -64,7 +64,7 @@ void WholeWayTest::initTestCase()
     m_person = std::make_unique<SimulatedUser>(
         createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
     const QString folder = m_person->path(u"sample"_s);
-    QCOMPARE(test::runVerb({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
+    QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
     const Result<QByteArray> bytes = readFile(folder + u"/sample.dasplan"_s);
     QVERIFY_OK(bytes);
     const Result<ClusterPlan> sample = planFromJson(*bytes, folder);
@@ -111,7 +111,7 @@ void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan(
     qputenv("DAS_SETUP_MYSQL_PASSWORD", kMySqlPassword.toUtf8());
     qputenv("DAS_SETUP_SVN_PASSWORD", kSvnPassword.toUtf8());
     const test::CliRun run =
-        test::runVerb({u"bundle"_s, saved, u"--out"_s, m_person->path(u"command"_s)});
+        test::runCliCommand({u"bundle"_s, saved, u"--out"_s, m_person->path(u"command"_s)});
     QVERIFY2(run.exitCode == 0, run.err.constData());
     const QMap<QString, QByteArray> written = filesIn(m_person->path(u"wizard"_s));
     for (const NodePlan &node : std::as_const(m_sample.nodes))

@@ -38,11 +38,11 @@ namespace {
 const QString kMySqlPassword = u"m&<\"'>\\%25=:#! Kq7vXz93Tm4 ]]>;$x"_s;
 const QString kSvnPassword = u"s&<\"'>\\%41/=: Wp5nRb82Yd6 ;$x"_s;
 
-const QList<QByteArray> kForms = test::secretForms({"Kq7vXz93Tm4", "Wp5nRb82Yd6"});
+const QList<QByteArray> kForms = test::encodingsOfPasswords({"Kq7vXz93Tm4", "Wp5nRb82Yd6"});
 
 bool isSecret(const QByteArray &bytes)
 {
-    return test::holdsSecret(bytes, kForms);
+    return test::containsPassword(bytes, kForms);
 }
 
 QByteArray logged; ///< by Qt and by the program
@@ -158,7 +158,8 @@ void TestWindowLeaks::initTestCase()
     }
     qInstallMessageHandler(keepMessage);
     QLoggingCategory::setFilterRules(u"*=true"_s);
-    QCOMPARE(test::runVerb({u"sample"_s, u"--out"_s, m_root.filePath(u"sample"_s)}).exitCode, 0);
+    QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_root.filePath(u"sample"_s)}).exitCode,
+             0);
     ClusterPlan plan = test::samplePlanWithHomes(m_root.filePath(u"cluster"_s));
     plan.source = m_root.filePath(u"sample/"_s) +
                   QDir(m_root.filePath(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
@@ -374,7 +375,7 @@ QStringList TestWindowLeaks::checkFiles() const
         "repository/conf/(carbon|datasources/(master|analytics|metrics)-datasources)\\.xml"_s));
     for (const QString &folder :
          {m_root.path(), m_person->path(u"."_s), m_person->driver().files().path(u"."_s)}) {
-        for (const test::SecretFile &file : test::filesWithSecret(folder, kForms)) {
+        for (const test::FileWithPassword &file : test::findFilesWithPassword(folder, kForms)) {
             const bool isClosed = (file.mode & 0077) == 0 || file.isInPrivateFolder;
             if (!isClosed || !place.match(file.path).hasMatch())
                 QTest::qFail(qPrintable(file.path), __FILE__, __LINE__);

@@ -61,7 +61,7 @@ private:
 
 void TestWizardHelp::initTestCase()
 {
-    m_options = optionsIn(run({u"--help"_s}).out);
+    m_options = longOptionsIn(run({u"--help"_s}).out);
     QVERIFY(m_options.contains({u"--help"_s, u"--page"_s, u"--screenshots"_s}));
 }
 
@@ -85,7 +85,7 @@ void TestWizardHelp::usage_error_is_explained()
 void TestWizardHelp::man_page_lists_all_options_and_pages()
 {
     const QString page = manPage(kProgram);
-    QCOMPARE(optionsIn(page), m_options);
+    QCOMPARE(longOptionsIn(page), m_options);
     static const QRegularExpression row(u"^\\.TP\n([a-z-]+)$"_s,
                                         QRegularExpression::MultilineOption);
     QStringList ids;
@@ -96,18 +96,18 @@ void TestWizardHelp::man_page_lists_all_options_and_pages()
 
 void TestWizardHelp::shells_complete_all_options_and_pages()
 {
-    QCOMPARE(optionsIn(completedByBash({kProgram, u"-"_s}).join(u' ')), m_options);
-    QCOMPARE(completedByBash({kProgram, u"--page"_s, {}}), pageIds());
-    QCOMPARE(completedByBash({kProgram, u"--page"_s, u"="_s, u"n"_s}),
+    QCOMPARE(longOptionsIn(bashCompletions({kProgram, u"-"_s}).join(u' ')), m_options);
+    QCOMPARE(bashCompletions({kProgram, u"--page"_s, {}}), pageIds());
+    QCOMPARE(bashCompletions({kProgram, u"--page"_s, u"="_s, u"n"_s}),
              (QStringList{u"nodes"_s, u"next-steps"_s}));
 
     DAS_NEEDS_PROGRAM("fish");
-    QCOMPARE(optionsIn(completedByFish({kProgram, u"--"_s}).join(u' ')), m_options);
-    QCOMPARE(sorted(completedByFish({kProgram, u"--page"_s, {}})), sorted(pageIds()));
+    QCOMPARE(longOptionsIn(fishCompletions({kProgram, u"--"_s}).join(u' ')), m_options);
+    QCOMPARE(sorted(fishCompletions({kProgram, u"--page"_s, {}})), sorted(pageIds()));
 
     DAS_NEEDS_PROGRAM("zsh");
-    QCOMPARE(optionsIn(completedByZsh({kProgram, u"--"_s}).join(u' ')), m_options);
-    QCOMPARE(completedByZsh({kProgram, u"--page"_s, {}}), sorted(pageIds()));
+    QCOMPARE(longOptionsIn(zshCompletions({kProgram, u"--"_s}).join(u' ')), m_options);
+    QCOMPARE(zshCompletions({kProgram, u"--page"_s, {}}), sorted(pageIds()));
 }
 
 QTEST_MAIN(TestWizardHelp)

@@ -241,7 +241,7 @@ void ServerRows::chooseDriverJar()
         [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool isNewMysqlDriver = surveyJarName(path).isNewConnectorJ();
+                const bool isNewMysqlDriver = identifyJarByFileName(path).isNewConnectorJ();
                 connection.driverJar = path;
                 connection.driverClass = connection.type->driverClasses[isNewMysqlDriver ? 1 : 0];
             });

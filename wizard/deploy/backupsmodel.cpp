@@ -48,7 +48,7 @@ QString namesOf(const QList<RestoredFile> &files)
     QStringList names;
     for (const RestoredFile &file : files)
         names.append(QFileInfo(file.file.path).fileName());
-    return joinFirstNames(names, 3);
+    return joinNamesUpTo(names, 3);
 }
 
 QList<RestoredFile> editedFiles(const BackupHome &home)

@@ -290,7 +290,7 @@ void TopologyPage::writeExport(ExportFormat format, const DiagramSheet &content,
             dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
     });
     watcher->setFuture(QtConcurrent::run([format, content, path] {
-        return writeFile(path, exported(format, content), kPublicFile);
+        return writeFile(path, exported(format, content), kPublicFileMode);
     }));
 }
 

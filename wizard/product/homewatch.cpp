@@ -29,14 +29,14 @@ JarSearchPaths HomeWatch::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
     JarSearchPaths places{{}, m_session.resolvePath(plan.source), {}};
-    for (const QString &jar : jarsOf(plan))
+    for (const QString &jar : jarPathsOf(plan))
         places.inPlan.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
         if (!node.filesPath().isEmpty())
-            places.homes.append(node.filesPath());
+            places.installationFolders.append(node.filesPath());
     }
-    places.homes.sort();
-    places.homes.removeDuplicates();
+    places.installationFolders.sort();
+    places.installationFolders.removeDuplicates();
     return places;
 }
 
@@ -60,8 +60,9 @@ void HomeWatch::startScan()
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
     m_scanWatcher.setFuture(QtConcurrent::run([places = *m_lastScannedPaths,
                                                product = m_lastScannedProductId] {
-        return PackSurveys{
-            .source = {}, .homes = surveyHomes(places.homes, product), .jars = surveyJars(places)};
+        return PackSurveys{.source = {},
+                           .homes = surveyInstallationFolders(places.installationFolders, product),
+                           .jars = scanForJars(places)};
     }));
 }
 

@@ -62,7 +62,7 @@ void JarButton::onDownloadsFinished()
     QStringList downloadPageUrls;
     for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
         const Result<QString> path = m_watcher.resultAt(i);
-        const JarSource manualDownloadSource = manualDownloadFor(m_jarsBeingDownloaded[i]);
+        const JarSource manualDownloadSource = jarForManualDownload(m_jarsBeingDownloaded[i]);
         if (path) {
             paths.append(*path);
         } else if (!downloadPageUrls.contains(manualDownloadSource.page)) {
@@ -89,11 +89,11 @@ void JarButton::addJarsToPlan(const QStringList &paths)
 {
     QStringList missing;
     for (const JarSource &jar : missingJars(m_session.plan(), m_session.packs()))
-        missing += {jar.name, manualDownloadFor(jar).name};
+        missing += {jar.name, jarForManualDownload(jar).name};
     m_session.update(tr("download of jars"), [&](ClusterPlan &plan) {
         for (const QString &path : paths) {
             if (missing.contains(QFileInfo(path).fileName()))
-                useJar(plan, path);
+                addJarToPlan(plan, path);
         }
     });
 }
@@ -101,7 +101,7 @@ void JarButton::addJarsToPlan(const QStringList &paths)
 void JarButton::addManuallyDownloadedJars()
 {
     QStringList paths;
-    for (const JarSurvey &jar : m_session.packs().jars.discovered) {
+    for (const JarInfo &jar : m_session.packs().jars.discoveredJars) {
         if (m_manualDownloadFileNames.removeAll(jar.name()) > 0)
             paths.append(jar.path);
     }
@@ -124,7 +124,7 @@ void JarButton::refresh()
 
 QStringList missingJarNames(const PlanSession &session)
 {
-    return namesOf(missingJars(session.plan(), session.packs()));
+    return jarFileNames(missingJars(session.plan(), session.packs()));
 }
 
 } // namespace das

@@ -34,20 +34,21 @@ PackInspection unreadablePackResult(const QString &path, const Error &error)
 
 PackInspection unrecognisedPackResult(const QString &path, const RecognisedPack &pack)
 {
-    if (pack.candidates.isEmpty())
+    if (pack.candidateProductIds.isEmpty())
         return unusablePackResult(
-            path, pack.reason, Text::tr("Pack not supported"), Text::tr("Choose a supported pack"),
+            path, pack.errorMessage, Text::tr("Pack not supported"),
+            Text::tr("Choose a supported pack"),
             {.id = {},
              .message = Text::tr("%1 is not supported").arg(pack.versionLine),
-             .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.cause)});
+             .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.unsupportedReason)});
     PackInspection ambiguousResult =
-        unusablePackResult(path, pack.reason, Text::tr("Unknown pack version"),
+        unusablePackResult(path, pack.errorMessage, Text::tr("Unknown pack version"),
                            Text::tr("Choose the version of the pack"),
                            {.id = {},
                             .severity = Severity::Warning,
                             .message = Text::tr("Which version is this pack?"),
                             .detail = Text::tr("Its files match several versions.")});
-    ambiguousResult.candidateProductIds = pack.candidates;
+    ambiguousResult.candidateProductIds = pack.candidateProductIds;
     return ambiguousResult;
 }
 

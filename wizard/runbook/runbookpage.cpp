@@ -181,7 +181,7 @@ void RunbookPage::save()
     dialogs().saveFile(
         tr("Save the runbook"), tr("Markdown (*.md)"), u"runbooks"_s, u"RUNBOOK.md"_s,
         [this](const QString &path) {
-            const Result<> written = writeFile(path, runbookText().toUtf8(), kPublicFile);
+            const Result<> written = writeFile(path, runbookText().toUtf8(), kPublicFileMode);
             if (!written)
                 dialogs().showError(tr("The runbook was not saved"), written.error());
         });

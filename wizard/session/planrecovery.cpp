@@ -96,7 +96,7 @@ void PlanRecovery::flush()
     }
     // A failed autosave is only logged, so that it does not interrupt the user.
     const Result<> written = writeFile(
-        recoveryFilePath(), QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFile);
+        recoveryFilePath(), QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFileMode);
     if (!written)
         qWarning("%s", qUtf8Printable(written.error().text()));
 }

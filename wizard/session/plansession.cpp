@@ -188,7 +188,7 @@ void PlanSession::setProductPackSurvey(const std::optional<PackSurvey> &survey)
 }
 
 void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
-                                       const JarSurveys &jars)
+                                       const JarInventory &jars)
 {
     setPacks({m_packSurveys.source, surveysByHomePath, jars});
 }
@@ -285,7 +285,7 @@ Result<> PlanSession::save(const QString &path)
     if (!savedPlan)
         return tl::unexpected(savedPlan.error());
     const QByteArray bytes = planToJson(*savedPlan);
-    if (Result<> written = writeFile(absolutePath, bytes, kPublicFile); !written)
+    if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)
         return written;
     m_filePath = absolutePath;
     m_savedFileContent = bytes;
@@ -370,7 +370,7 @@ void PlanSession::setPlan(const ClusterPlan &plan)
 /// Fills in the empty jar settings of a new plan with matching jars found on this computer.
 void PlanSession::fillInDiscoveredJars()
 {
-    if (!isNew() || m_packSurveys.jars.discovered.isEmpty())
+    if (!isNew() || m_packSurveys.jars.discoveredJars.isEmpty())
         return;
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     const QList<Issue> found = issues() + missingValueIssues();

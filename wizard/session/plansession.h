@@ -42,7 +42,7 @@ public:
     void setProductPackSurvey(const std::optional<PackSurvey> &survey);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
     void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
-                              const JarSurveys &jars);
+                              const JarInventory &jars);
 
     /// Returns the validation issues of the plan and its packs, errors first, without the issues
     /// that missingValueIssues() returns.

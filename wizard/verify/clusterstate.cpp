@@ -140,7 +140,7 @@ qsizetype startedNodes(const ClusterPlan &plan, const ClusterLogs &logs)
 
 QString namesText(const QStringList &names)
 {
-    return joinFirstNames(names, 8);
+    return joinNamesUpTo(names, 8);
 }
 
 } // namespace das

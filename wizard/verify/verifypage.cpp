@@ -293,8 +293,8 @@ void VerifyPage::saveReport()
 {
     dialogs().saveFile(tr("Save the report"), tr("Text (*.txt)"), u"reports"_s, u"verify.txt"_s,
                        [this](const QString &path) {
-                           const Result<> written =
-                               writeFile(path, reportOf(m_logs->verdicts()).toUtf8(), kPublicFile);
+                           const Result<> written = writeFile(
+                               path, reportOf(m_logs->verdicts()).toUtf8(), kPublicFileMode);
                            if (!written)
                                dialogs().showError(tr("The report was not saved"), written.error());
                        });

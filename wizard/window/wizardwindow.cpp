@@ -25,10 +25,10 @@ void useChosenLanguage()
 {
     const QString chosen = chosenLanguage();
     // The saved language may be one that only a newer version of the program has, so let
-    // languageFor() choose an available one.
-    useLanguage(
-        languageFor(chosen.isEmpty() ? QLocale::system().uiLanguages() : QStringList(chosen)),
-        BidiIsolation::On);
+    // bestSupportedLanguage() choose an available one.
+    useLanguage(bestSupportedLanguage(chosen.isEmpty() ? QLocale::system().uiLanguages()
+                                                       : QStringList(chosen)),
+                BidiIsolation::On);
     QApplication::setLayoutDirection(QLocale().textDirection());
 }
 

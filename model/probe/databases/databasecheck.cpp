@@ -100,7 +100,7 @@ QString localizedNumber(qsizetype value)
 
 QString abbreviatedList(const QStringList &names)
 {
-    return joinFirstNames(names, 5);
+    return joinNamesUpTo(names, 5);
 }
 
 CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &serverDatabases)

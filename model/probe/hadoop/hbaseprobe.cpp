@@ -26,7 +26,7 @@ constexpr HadoopMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
 /// Joins up to three items and counts the rest, as in "a, b, c and 5 more".
 QString joinFirstThree(const QStringList &items)
 {
-    return joinFirstNames(items, 3);
+    return joinNamesUpTo(items, 3);
 }
 
 /// Calls `method` on an HBase server and returns the error. The summary is empty if the call

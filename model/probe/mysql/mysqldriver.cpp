@@ -12,7 +12,7 @@ namespace {
 
 const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
 
-CheckResult checkMariaDbDriver(const JarSurvey &jar, const QString &urlOptions)
+CheckResult checkMariaDbDriver(const JarInfo &jar, const QString &urlOptions)
 {
     if (isUnsupportedMariaDbDriver(jar.version))
         return {ProbeStatus::Failed, Text::tr("%1 is not supported").arg(jar.name()),
@@ -27,7 +27,7 @@ CheckResult checkMariaDbDriver(const JarSurvey &jar, const QString &urlOptions)
 
 /// Checks that the JDBC driver class is set and belongs to the driver jar. Returns a result with an
 /// empty summary if there is no problem.
-CheckResult checkDriverClass(const JarSurvey &jar, const QString &driverClass)
+CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
 {
     if (driverClass.isEmpty())
         return {ProbeStatus::Failed, Text::tr("The plan has no driver class"),
@@ -74,7 +74,7 @@ bool offersTlsBelow12(const MySqlServer &server)
            });
 }
 
-CheckResult driverTooOldResult(const MySqlServer &server, const JarSurvey &jar,
+CheckResult driverTooOldResult(const MySqlServer &server, const JarInfo &jar,
                                const QVersionNumber &minimumVersion)
 {
     QString hint = Text::tr("Use Connector/J %1 or newer").arg(minimumVersion.toString());
@@ -109,7 +109,7 @@ bool needsPublicKeyRetrieval(const ProbeInput &input, const MySqlServer &server)
 }
 
 CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer &server,
-                                     const JarSurvey &jar)
+                                     const JarInfo &jar)
 {
     const DatabaseConnection &mysql = input.plan.connection();
     if (CheckResult driverClassResult = checkDriverClass(jar, mysql.driverClass);
@@ -137,7 +137,7 @@ CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer 
 
 CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server)
 {
-    const JarSurvey jar = surveyJar(input.plan.connection().driverJar);
+    const JarInfo jar = identifyJar(input.plan.connection().driverJar);
     CheckResult compatibilityResult = checkDriverCompatibility(input, server, jar);
     compatibilityResult.facts = {{u"driverClass"_s, input.plan.connection().driverClass},
                                  {u"driverJar"_s, jar.name()},

@@ -56,7 +56,7 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
 
 /// Returns whether the JDBC driver supports SCRAM. Versions before 42.2 and the builds for Java 6
 /// and 7 only support MD5 (observed with versions 9.3 to 42.7).
-bool supportsScram(const JarSurvey &jar)
+bool supportsScram(const JarInfo &jar)
 {
     return jar.version >= QVersionNumber(42, 2) && !jar.name().contains("jre6"_L1) &&
            !jar.name().contains("jre7"_L1);
@@ -225,7 +225,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
 CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram)
 {
     const DatabaseConnection &server = input.plan.connection();
-    const JarSurvey jar = surveyJar(server.driverJar);
+    const JarInfo jar = identifyJar(server.driverJar);
     const QJsonObject facts{{u"driverClass"_s, server.driverClass},
                             {u"driverJar"_s, jar.name()},
                             {u"driverVersion"_s, jar.version.toString()}};
