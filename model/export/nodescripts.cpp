@@ -9,7 +9,6 @@
 #include "support/sha256.h"
 #include "support/shellquote.h"
 
-#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -73,8 +72,7 @@ QString linkTable(const ClusterPlan &plan, const NodePlan &node)
     QStringList lines;
     // Only analyzers use the link (facts: spark, settings).
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
-        lines.append(shellQuoted(QDir::cleanPath(plan.spark.symbolicLink)) +
-                     u" server || return 1"_s);
+        lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : linkedHomes(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
     return callTable("each_link"_L1, "LINK KIND"_L1, lines);

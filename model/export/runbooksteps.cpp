@@ -10,9 +10,6 @@
 #include "support/shellquote.h"
 #include "support/text.h"
 
-#include <QDir>
-#include <QFileInfo>
-
 #include <algorithm>
 
 namespace das {
@@ -243,11 +240,11 @@ QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
         const QString folder = profile.analyticsFolder();
         commands.append(
             u"ln -sT %1 %2"_s.arg(shellHome(node) + (folder.isEmpty() ? QString() : u'/' + folder),
-                                  shellQuoted(QDir::cleanPath(plan.spark.symbolicLink))));
+                                  shellQuoted(plan.spark.symbolicLink)));
     }
     for (const QString &home : linkedHomes(plan, node))
-        commands.append(u"mkdir -p %1 && ln -sT %2 %3"_s.arg(shellQuoted(QFileInfo(home).path()),
-                                                             shellHome(node), shellQuoted(home)));
+        commands.append(u"link=%1; mkdir -p \"${link%/*}/\" && ln -sT %2 \"$link\""_s.arg(
+            shellQuoted(home), shellHome(node)));
     return commands;
 }
 

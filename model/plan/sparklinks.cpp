@@ -1,6 +1,6 @@
 #include "plan/sparklinks.h"
 
-#include <QDir>
+#include <QRegularExpression>
 
 namespace das {
 
@@ -13,13 +13,16 @@ QStringList linkedHomes(const ClusterPlan &plan, const NodePlan &node)
 {
     if (!runsSparkWorker(plan, node))
         return {};
+    static const QRegularExpression trailingSlashes(u"/+\\z"_s);
+    const auto homeOf = [](const NodePlan &of) { return QString(of.home).remove(trailingSlashes); };
     QStringList homes;
-    QStringList homesOnHost{QDir::cleanPath(node.home)};
+    QStringList homesOnHost{homeOf(node)};
     for (const NodePlan &other : plan.nodes) {
+        const QString home = homeOf(other);
         if (!node.ip.isEmpty() && other.ip == node.ip)
-            homesOnHost.append(QDir::cleanPath(other.home));
-        else if (other.roles.testFlag(Role::Analyzer) && other.home.startsWith(u'/'))
-            homes.append(QDir::cleanPath(other.home));
+            homesOnHost.append(home);
+        else if (other.roles.testFlag(Role::Analyzer) && home.startsWith(u'/'))
+            homes.append(home);
     }
     homes.removeDuplicates();
     homes.removeIf([&homesOnHost](const QString &home) { return homesOnHost.contains(home); });
