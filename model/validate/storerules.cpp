@@ -105,7 +105,7 @@ bool areRecordStoresCustomized(const RuleInput &input)
                                input.plan.node(node.templateNodeId) == nullptr
                            ? node.filesPath()
                            : input.plan.node(node.templateNodeId)->filesPath())
-                .edited,
+                .editedFiles,
             [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };
     return !input.plan.nodes.isEmpty() &&

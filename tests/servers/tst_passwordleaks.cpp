@@ -331,7 +331,7 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
 void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 {
     const ClusterPlan broken = test::samplePlanWithHomes(m_scene.inputPath(u"broken"_s));
-    const QByteArray secret = PasswordLeakChecker::kOldPasswords.mysqlMarker;
+    const QByteArray secret = PasswordLeakChecker::kOldPasswords.mysqlPasswordMarker;
     const QStringList names{u"carbon.xml"_s, u"datasources/master-datasources.xml"_s,
                             u"datasources/metrics-datasources.xml"_s};
     for (const QByteArray &text : {"<password>" + secret + "<</password>",

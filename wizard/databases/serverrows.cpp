@@ -272,7 +272,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
         return tr("JDBC driver %1, in %2").arg(jar.fileName(), jar.dir().dirName());
     }
     const std::optional<PackSurvey> &pack = m_session.packs().source;
-    if (pack && pack->drivers.contains(connection.type->name))
+    if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
     return tr("No JDBC driver. Recommended: %1").arg(connection.type->download.name);
 }
