@@ -208,7 +208,7 @@ void printPackWarnings(const ClusterWork &work, const PackSurveys &packs,
                        const CommandContext &context)
 {
     for (const Issue &issue : validate(work.plan, work.profile, packs)) {
-        if (isPackRule(issue.id) && issue.severity == Severity::Warning)
+        if (isPackContentRule(issue.id) && issue.severity == Severity::Warning)
             context.message(formatIssue(issue));
     }
 }

@@ -30,7 +30,7 @@ void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &prep
     for (const DatabaseServer &server : databaseServers(plan)) {
         const DatabaseConnection &connection = server.plan.connection();
         if (!canCreateDatabases(*connection.type) ||
-            !unsupportedScheme(server.plan, connection).isEmpty())
+            !unsupportedJdbcScheme(server.plan, connection).isEmpty())
             continue;
         for (const PlannedDatabase &database : plannedDatabases(server.plan))
             context.print((preparedDatabases.created.contains(database.name) ? u"created  "_s

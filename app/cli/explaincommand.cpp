@@ -18,7 +18,7 @@ void runExplain(CommandContext &context)
                                  .arg(requestedRuleId)});
     for (const QString &ruleId :
          requestedRuleId.isEmpty() ? ruleIds() : QStringList{requestedRuleId}) {
-        const ProductFact *productFact = factForRule(ruleId);
+        const ProductFact *productFact = documentationForRule(ruleId);
         if (requestedRuleId.isEmpty() || context.wantsJson())
             context.printListItem(ruleId + u'\t' + productFact->name,
                                   {{u"rule"_s, ruleId},

@@ -64,7 +64,7 @@ void runSample(CommandContext &context)
 QStringList patternNames()
 {
     QStringList names;
-    for (const Keyword<Pattern> &pattern : kPatternWords)
+    for (const Keyword<Pattern> &pattern : kPatternKeywords)
         names.append(pattern.word);
     return names;
 }

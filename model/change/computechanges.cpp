@@ -132,9 +132,10 @@ Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
             source.variable.isEmpty() &&
             (source.user != facts.texts.value(purpose + u".user"_s) ||
              !isSameServer(source.url, url) ||
-             (url != source.url && readJdbcUrl(source.url).value_or(DatabaseUrl()).hadPassword)))
+             (url != source.url &&
+              readJdbcUrl(source.url).value_or(DatabaseUrl()).urlContainedPassword)))
             return failAt(
-                passwordKey(databasePasswordName(purpose)),
+                planKeyForPassword(databasePasswordName(purpose)),
                 {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
                           "use --secrets FILE")
                      .arg(databasePasswordName(purpose), facts.texts.value(purpose + u".user"_s))});
@@ -230,7 +231,7 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
         if (const Result<> passwordCheck = checkPassword(password, name); !passwordCheck)
-            return failAt(passwordKey(name), passwordCheck.error());
+            return failAt(planKeyForPassword(name), passwordCheck.error());
     }
     const bool keepsMemberDiscovery = m_plan.cluster.membership == Membership::Keep;
     if ((keepsMemberDiscovery || !node.templateNodeId.isEmpty()) &&
@@ -394,7 +395,7 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
 
 QStringList optionalSecretNames(const ClusterPlan &plan)
 {
-    return databasePasswordNames(plan).sliced(1) + extraUserPasswordNames(plan);
+    return databasePasswordNames(plan).sliced(1) + perDatabasePasswordNames(plan);
 }
 
 } // namespace das

@@ -252,7 +252,7 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
     const std::optional<TextSpan> value = findHeapSizeSpan(source, *command, op.location);
     if (value && textAt(source, value) == op.value)
         return QList<TextEdit>();
-    if (megabytesOf(op.value) == 0)
+    if (heapSizeInMegabytes(op.value) == 0)
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
     const std::optional<TextSpan> initialHeapSpan = findHeapSizeSpan(source, *command, u"-Xms"_s);
     // Java does not start if -Xmx is below -Xms, so the value of -Xms must be known.
@@ -261,7 +261,7 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
             return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),
                         source.file(), source.lineAt(word.span.begin));
     }
-    if (megabytesOf(textAt(source, initialHeapSpan)) > megabytesOf(op.value))
+    if (heapSizeInMegabytes(textAt(source, initialHeapSpan)) > heapSizeInMegabytes(op.value))
         return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
                         .arg(u"-Xms"_s + textAt(source, initialHeapSpan)),
                     source.file(), source.lineAt(initialHeapSpan->begin));

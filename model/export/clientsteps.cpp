@@ -158,9 +158,10 @@ QString statisticsSource(const ProductProfile & /*profile*/, const ClusterPlan &
            "            <defaultAutoCommit>false</defaultAutoCommit>\n"
            "        </configuration>\n"
            "    </definition>\n"
-           "</datasource>\n"_s.arg(
-               jdbcUrl(plan, database).toHtmlEscaped(), userOf(plan, database).toHtmlEscaped(),
-               connection.driverClass.toHtmlEscaped(), connection.type->validationQuery);
+           "</datasource>\n"_s.arg(jdbcUrl(plan, database).toHtmlEscaped(),
+                                   databaseUserOf(plan, database).toHtmlEscaped(),
+                                   connection.driverClass.toHtmlEscaped(),
+                                   connection.type->validationQuery);
 }
 
 QString receiverProperty(const ProductProfile &profile, const ClusterPlan &plan)

@@ -25,7 +25,7 @@ QString tablesOf(const ProductProfile &profile, const ClusterPlan &plan)
         return newer + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsOf(connection).first();
-    return QString(connection.type->strictMode->versionSwitchScript)
+    return QString(connection.type->strictMode->shellSwitchByServerVersion)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              older, newer);
 }
@@ -83,7 +83,7 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
                      "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
     const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections) {
-        if (unsupportedScheme(all, connection).isEmpty())
+        if (unsupportedJdbcScheme(all, connection).isEmpty())
             script += onServer(profile, planForConnection(all, connection),
                                databasesFile(all, connection));
     }

@@ -27,16 +27,17 @@ void add(QList<PlannedDatabase> &databases, const PlannedDatabase &database)
         known->purpose += u", "_s + database.purpose;
 }
 
-QString tablesComment(const DatabaseType &type, const ProductProfile &profile, TableSource tables)
+QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
+                      TableCreationMethod tables)
 {
     if (const QString maker = tableMaker(tables); !maker.isEmpty())
         return maker;
     const QString older = tableScript(type, profile, tables, false);
     const QString newer = tableScript(type, profile, tables, true);
-    if (tables == TableSource::MetricsScript || type.strictMode == nullptr)
+    if (tables == TableCreationMethod::MetricsScript || type.strictMode == nullptr)
         return u"tables: "_s + older;
-    return QString(older == newer ? type.strictMode->singleScriptNote
-                                  : type.strictMode->twoScriptsNote)
+    return QString(older == newer ? type.strictMode->disableStrictModeComment
+                                  : type.strictMode->scriptChoiceComment)
         .replace(u"{older}"_s, older)
         .replace(u"{newer}"_s, newer);
 }
@@ -70,7 +71,7 @@ QString createOnServer(const ProductProfile &profile, const ClusterPlan &plan)
     QString sql =
         u"-- Databases of %1 for %2 on %3.\n"_s.arg(oneLine(profile.title), connection.type->title,
                                                     oneLine(serverLocation(connection))) +
-        QString(connection.type->creationNote).replace(u"{user}"_s, oneLine(connection.user));
+        QString(connection.type->creationSqlComment).replace(u"{user}"_s, oneLine(connection.user));
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         const bool isLatin1 = characterSetOf(profile, database.tables, true) == "latin1"_L1;
         sql += u"\n-- %1; %2\n"_s.arg(oneLine(database.purpose),
@@ -92,30 +93,31 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan)
 {
     QList<PlannedDatabase> databases;
     for (const NodePlan &node : plan.databases.local.isEmbedded ? QList<NodePlan>() : plan.nodes)
-        add(databases, {node.database, u"local registry of "_s + node.id, TableSource::ServerScript,
-                        userOf(plan, node), schemaOf(plan, localRegistryDatabase(plan, node))});
+        add(databases,
+            {node.database, u"local registry of "_s + node.id, TableCreationMethod::ServerScript,
+             databaseUserOf(plan, node), schemaOf(plan, localRegistryDatabase(plan, node))});
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
             add(databases, {databaseNameOf(plan, plan.databases.*shared.member), shared.purpose,
-                            shared.tables, userOf(plan, plan.databases.*shared.member),
+                            shared.tables, databaseUserOf(plan, plan.databases.*shared.member),
                             schemaOf(plan, plan.databases.*shared.member)});
     }
     return databases;
 }
 
-QString tableScript(const DatabaseType &type, const ProductProfile &profile, TableSource tables,
-                    bool isStrict)
+QString tableScript(const DatabaseType &type, const ProductProfile &profile,
+                    TableCreationMethod tables, bool isStrict)
 {
     switch (tables) {
-    case TableSource::ServerScript:
+    case TableCreationMethod::ServerScript:
         return isStrict && type.strictMode != nullptr && profile.traits.hasStrictMySqlScript
                    ? QString(type.strictMode->script)
                    : u"dbscripts/%1.sql"_s.arg(type.scriptName);
-    case TableSource::MetricsScript:
+    case TableCreationMethod::MetricsScript:
         return u"dbscripts/metrics/%1.sql"_s.arg(type.scriptName);
-    case TableSource::Product:
-    case TableSource::SparkScripts:
-    case TableSource::Manual:
+    case TableCreationMethod::Product:
+    case TableCreationMethod::SparkScripts:
+    case TableCreationMethod::Manual:
         break;
     }
     return {};
@@ -144,25 +146,26 @@ QStringList statementsOf(const ProductProfile &profile, const QString &script,
     return statements;
 }
 
-QString tableMaker(TableSource tables)
+QString tableMaker(TableCreationMethod tables)
 {
     switch (tables) {
-    case TableSource::ServerScript:
-    case TableSource::MetricsScript:
+    case TableCreationMethod::ServerScript:
+    case TableCreationMethod::MetricsScript:
         break;
-    case TableSource::Product:
+    case TableCreationMethod::Product:
         return u"the server creates the tables"_s;
-    case TableSource::SparkScripts:
+    case TableCreationMethod::SparkScripts:
         return u"the tables appear some minutes after the first start"_s;
-    case TableSource::Manual:
+    case TableCreationMethod::Manual:
         return u"create and fill BLOCKS, LOCATION and IP_LOCATION by hand, from GeoLite"_s;
     }
     return {};
 }
 
-QString characterSetOf(const ProductProfile &profile, TableSource tables, bool takesLongKeys)
+QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
+                       bool takesLongKeys)
 {
-    const bool holdsNames = tables == TableSource::ServerScript;
+    const bool holdsNames = tables == TableCreationMethod::ServerScript;
     return holdsNames && takesLongKeys && profile.traits.hasStrictMySqlScript ? u"utf8"_s
                                                                               : u"latin1"_s;
 }
@@ -189,7 +192,7 @@ QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &pla
     const ClusterPlan all = withConnectionsForUrls(plan);
     QStringList parts;
     for (const DatabaseConnection &connection : all.connections) {
-        if (const QString scheme = unsupportedScheme(all, connection); !scheme.isEmpty())
+        if (const QString scheme = unsupportedJdbcScheme(all, connection); !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
         else
             parts.append(createOnServer(profile, planForConnection(all, connection)));
@@ -219,7 +222,7 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
             if (script.isEmpty())
                 continue;
             const bool isRelaxed = isStrict && type.strictMode != nullptr &&
-                                   database.tables == TableSource::ServerScript &&
+                                   database.tables == TableCreationMethod::ServerScript &&
                                    script != type.strictMode->script;
             const DatabaseConnection opened = inSchema(connection, database.schema);
             commands += cutsNames(profile, script)
@@ -238,8 +241,8 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
     if (newer == older)
         return newer;
     const StrictModeWorkaround &strict = *defaultDatabaseType().strictMode;
-    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.strictVersions), newer,
-                                       Text::tr(strict.lenientVersions), older);
+    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.strictServerVersions), newer,
+                                       Text::tr(strict.lenientServerVersions), older);
 }
 
 } // namespace das

@@ -12,7 +12,7 @@ namespace das {
 struct PlannedDatabase {
     QString name;
     QString purpose; ///< "local registry of receiver1"
-    TableSource tables = TableSource::ServerScript;
+    TableCreationMethod tables = TableCreationMethod::ServerScript;
     QString user = {};   ///< the account that opens it
     QString schema = {}; ///< PostgreSQL: where its tables lie
 };
@@ -23,8 +23,8 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan);
 
 /// The script that makes the tables, below the folder of the analytics server; for
 /// StrictModeWorkaround or for others. Empty where the server makes them.
-QString tableScript(const DatabaseType &type, const ProductProfile &profile, TableSource tables,
-                    bool isStrict);
+QString tableScript(const DatabaseType &type, const ProductProfile &profile,
+                    TableCreationMethod tables, bool isStrict);
 
 /// The statements of such a script, divided as the servers themselves do it (carbon-kernel v4.4.2
 /// DatabaseCreator.executeSQLScript).
@@ -32,11 +32,12 @@ QStringList statementsOf(const ProductProfile &profile, const QString &script,
                          const QByteArray &text);
 
 /// How the tables come to be where no script makes them; empty where one does.
-QString tableMaker(TableSource tables);
+QString tableMaker(TableCreationMethod tables);
 
 /// utf8 for what holds names, where the script of the version and the server's index keys let it;
 /// else latin1, in which alone the tables of the stores can be made in every version.
-QString characterSetOf(const ProductProfile &profile, TableSource tables, bool takesLongKeys);
+QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
+                       bool takesLongKeys);
 
 /// What each datasource may open: maxActive, of the stock ones and of those that are added.
 inline constexpr int kConnectionsPerPool = 50;

@@ -107,8 +107,8 @@ QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
             hints.append(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
                 profile.driverFolder, markdownCode(connection.driverClass),
                 driverTitle(plan, connection),
-                unsupportedScheme(plan, connection).isEmpty()
-                    ? QString(connection.type->driverAdvice)
+                unsupportedJdbcScheme(plan, connection).isEmpty()
+                    ? QString(connection.type->driverVersionAdvice)
                     : QString()));
     }
     hints.removeDuplicates();

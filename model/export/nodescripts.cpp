@@ -73,7 +73,7 @@ QString linkTable(const ClusterPlan &plan, const NodePlan &node)
     // Only analyzers use the link (facts: spark, settings).
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
-    for (const QString &home : linkedHomes(plan, node))
+    for (const QString &home : requiredSparkLinkPaths(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
     return callTable("each_link"_L1, "LINK KIND"_L1, lines);
 }
@@ -268,8 +268,8 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
                    QString::number(int(plan.deploymentSync.kind == SyncKind::Svn))) +
         assignment("runs_spark"_L1, QString::number(int(runsSparkWorker(plan, node)))) +
         assignment("heap"_L1,
-                   QString::number(megabytesOf(node.heapSize.isEmpty() ? profile.traits.heapSize
-                                                                       : node.heapSize))) +
+                   QString::number(heapSizeInMegabytes(
+                       node.heapSize.isEmpty() ? profile.traits.heapSize : node.heapSize))) +
         linkTable(plan, node) + callTable("each_port"_L1, "PORT WHAT"_L1, own) +
         callTable("each_service"_L1, "HOST PORT WHAT"_L1, argumentsOf(connections, true)) +
         callTable("each_peer"_L1, "HOST PORT WHAT"_L1, argumentsOf(connections, false)) + u'\n' +

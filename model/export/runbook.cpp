@@ -43,7 +43,7 @@ QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
         const int pools = connectionPools(&profile, server);
         if (databases == 0)
             continue;
-        const QString limit = unsupportedScheme(plan, connection).isEmpty()
+        const QString limit = unsupportedJdbcScheme(plan, connection).isEmpty()
                                   ? markdownCode(connection.type->connectionLimitSetting)
                                   : u"the connection limit"_s;
         lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4 "
@@ -172,7 +172,7 @@ QString databasesTable(const ClusterPlan &plan)
                 holds += u", user "_s + database.user;
             const QString maker = tableMaker(database.tables);
             table += u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(holds),
-                                                 database.tables == TableSource::Product
+                                                 database.tables == TableCreationMethod::Product
                                                      ? u"created by the server"_s
                                                  : maker.isEmpty() ? u"from the pack's script"_s
                                                                    : maker);
@@ -184,7 +184,8 @@ QString databasesTable(const ClusterPlan &plan)
 /// What -Dsetup does and does not do for this version (facts: databases, tables).
 QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (!isMySql(*plan.connection().type) || !unsupportedScheme(plan, plan.connection()).isEmpty())
+    if (!isMySql(*plan.connection().type) ||
+        !unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
         return {};
     QString text =
         u"\n"

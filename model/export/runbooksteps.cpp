@@ -242,7 +242,7 @@ QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
             u"ln -sT %1 %2"_s.arg(shellHome(node) + (folder.isEmpty() ? QString() : u'/' + folder),
                                   shellQuoted(plan.spark.symbolicLink)));
     }
-    for (const QString &home : linkedHomes(plan, node))
+    for (const QString &home : requiredSparkLinkPaths(plan, node))
         commands.append(u"link=%1; mkdir -p \"${link%/*}/\" && ln -sT %2 \"$link\""_s.arg(
             shellQuoted(home), shellHome(node)));
     return commands;

@@ -9,8 +9,8 @@
 
 namespace das {
 
-/// A datasource that is defined in an installation folder and is not commented out. Its name and
-/// JNDI name keep any surrounding whitespace, as in the WSO2 server (facts: files, values).
+/// A <datasource> element from a *-datasources.xml file of an installation folder. Its name and
+/// JNDI name are not trimmed, because the WSO2 server does not trim them (facts: files, values).
 struct DataSource : DatasourceInfo {
     /// The datasource's type attribute, such as "RDBMS", "HBASE" or "HDFS".
     QString type;
@@ -24,7 +24,7 @@ struct DataSource : DatasourceInfo {
 /// broken, the later values in the chain are missing.
 struct Mount {
     ConfigValue path, instance, cacheId, dbConfig, dataSource;
-    /// True if the cacheId has the expected form, which is user@URL of the datasource.
+    /// True if the cacheId is the datasource's user and JDBC URL, as in "das@jdbc:mysql://db1/reg".
     bool hasExpectedCacheId = false;
 };
 
@@ -34,12 +34,12 @@ struct Home {
     QList<DataSource> sources; ///< The datasources in the order in which the product reads them.
     /// Maps each database of the plan, such as "users", to the name or JNDI name of the datasource
     /// that the node uses for it. Unused optional databases have no entry.
-    QMap<QString, ConfigValue> references;
+    QMap<QString, ConfigValue> datasourceRefsByDatabase;
     QList<Mount> mounts;
     /// The datasource names of the event and index stores, keyed by store name.
-    QMap<QString, ConfigValue> stores;
+    QMap<QString, ConfigValue> datasourceNamesByStore;
     /// The name of the event processor's first enabled mode, which is the one in effect.
-    ConfigValue processorMode;
+    ConfigValue eventProcessorMode;
     /// True if the event processor runs as a worker in HA mode (facts: event processing, modes).
     bool isHaWorker = false;
     bool isClustered = false;
@@ -49,10 +49,10 @@ struct Home {
     HomeNames names;
 
     /// Returns the first datasource whose member `key` equals `name`, or nullptr if there is none.
-    const DataSource *findSource(QString DatasourceInfo::*key, const QString &name) const;
+    const DataSource *findDatasource(QString DatasourceInfo::*key, const QString &name) const;
     /// Returns the datasource that the node uses for a database of the plan, such as "users", or
     /// nullptr if there is none.
-    const DataSource *sourceFor(const QString &purpose) const;
+    const DataSource *datasourceForDatabase(const QString &databaseKey) const;
     /// Returns the first mount of a registry path, or an empty Mount if the path is not mounted.
     Mount mountAt(const QString &path) const;
 };

@@ -21,52 +21,51 @@ QStringList nodeIdsWithValue(const QString &text, const NodeValues &nodeValues)
     return nodeIds;
 }
 
-/// Returns true if applying the configuration file edit `op` would change the node's current
-/// `value`. Surrounding whitespace and cluster member lists are ignored, because other steps of the
-/// import check them.
-bool wouldChange(const ConfigValue &value, const EditOp &op, const QString &plannedValue)
+/// Returns true if the edit operation `op` would change `value` in the node's configuration file.
+/// Differences in surrounding whitespace and in cluster member lists do not count.
+bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QString &plannedValue)
 {
     if (op.verb == EditVerb::Ensure)
         return !value.exists;
-    // A Set edit of a missing value does not count as a change, because the XML element that would
-    // contain the value is missing too.
+    // EditVerb::Set only changes an existing XML element, so it has no effect on a missing value.
     return value.text.trimmed() != plannedValue.trimmed() &&
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
 
-IssueDraft differenceIssue(const EditTemplate &place, const HomeReading &home,
-                           const QString &current, const QString &plannedValue)
+IssueDraft plannedChangeIssue(const EditTemplate &editRule, const HomeReading &home,
+                              const QString &currentValue, const QString &plannedValue)
 {
-    const QString reason = profileText(place.op.reason);
-    const bool isGuess = place.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
-    if (!place.issueId.isEmpty() && place.displayName.isEmpty() && !isGuess)
-        return {
-            place.issueId,
-            current.isEmpty()
-                ? Text::tr("%1 has no %2").arg(home.id, place.op.location.section(u'/', -1))
-                : Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, current, plannedValue),
-            reason + u'.', Text::tr("Set \"%1\" there").arg(plannedValue)};
+    const QString reason = profileText(editRule.op.reason);
+    const bool dependsOnGuessedRoles =
+        editRule.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
+    if (!editRule.issueId.isEmpty() && editRule.displayName.isEmpty() && !dependsOnGuessedRoles)
+        return {editRule.issueId,
+                currentValue.isEmpty()
+                    ? Text::tr("%1 has no %2").arg(home.id, editRule.op.location.section(u'/', -1))
+                    : Text::tr("%1 has \"%2\", but needs \"%3\"")
+                          .arg(home.id, currentValue, plannedValue),
+                reason + u'.', Text::tr("Set \"%1\" there").arg(plannedValue)};
     return {u"import.change"_s,
-            current.isEmpty()
+            currentValue.isEmpty()
                 ? Text::tr("%1: `das-setup apply` would write \"%2\"").arg(home.id, plannedValue)
                 : Text::tr("%1: `das-setup apply` would change \"%2\" to \"%3\"")
-                      .arg(home.id, current, plannedValue),
+                      .arg(home.id, currentValue, plannedValue),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(reason),
             Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};
 }
 
 } // namespace
 
-ConfigValue majorityOf(const NodeValues &nodeValues)
+ConfigValue mostCommonValue(const NodeValues &nodeValues)
 {
-    QHash<QString, qsizetype> counts;
+    QHash<QString, qsizetype> nodeCountByValue;
     for (const NodeValue &nodeValue : nodeValues)
-        ++counts[nodeValue.value.text];
-    const auto mostFrequent =
-        std::ranges::max_element(nodeValues, {}, [&counts](const NodeValue &nodeValue) {
-            return counts.value(nodeValue.value.text);
+        ++nodeCountByValue[nodeValue.value.text];
+    const auto mostFrequentValue =
+        std::ranges::max_element(nodeValues, {}, [&nodeCountByValue](const NodeValue &nodeValue) {
+            return nodeCountByValue.value(nodeValue.value.text);
         });
-    return mostFrequent == nodeValues.end() ? ConfigValue() : mostFrequent->value;
+    return mostFrequentValue == nodeValues.end() ? ConfigValue() : mostFrequentValue->value;
 }
 
 bool isUnanimous(const NodeValues &nodeValues)
@@ -83,17 +82,17 @@ void ImportState::addIssue(const HomeReading &home, const Place &place, const Is
 
 bool ImportState::isReported(const Place &place) const
 {
-    return placesMergedIntoIssues.contains(place) ||
+    return mergedIssueLocations.contains(place) ||
            std::ranges::count(issues, place, &Issue::place) > 0;
 }
 
-NodeValues ImportState::collectNodeValues(const QString &editId) const
+NodeValues ImportState::collectNodeValues(const QString &settingId) const
 {
     NodeValues nodeValues;
     for (const HomeReading &home : homes) {
-        ConfigValue value = home.valueFor(editId);
+        ConfigValue value = home.settingValue(settingId);
         value.text = withoutUrlPassword(value.text);
-        if (!home.ignoresSetting(editId))
+        if (!home.ignoresSetting(settingId))
             nodeValues.append({&home, value});
     }
     return nodeValues;
@@ -102,7 +101,7 @@ NodeValues ImportState::collectNodeValues(const QString &editId) const
 ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
                                            const QString &settingName, const QString &planKey)
 {
-    ConfigValue majorityValue = majorityOf(nodeValues);
+    ConfigValue majorityValue = mostCommonValue(nodeValues);
     const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
     const QString majorityNodesText = nodeIds.size() <= 2
                                           ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
@@ -118,7 +117,7 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
             const QString file = QFileInfo(value.place.file).fileName();
             issues[issueIndexByMismatch[mismatchKey]].fix.label +=
                 u". "_s + Text::tr("Also in %1, line %2").arg(file).arg(value.place.line);
-            placesMergedIntoIssues.append(value.place);
+            mergedIssueLocations.append(value.place);
             continue;
         }
         issueIndexByMismatch.insert(mismatchKey, issues.size());
@@ -139,17 +138,17 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
 void ImportState::addToSummary(const QString &settingName, const NodeValues &nodeValues,
                                bool isPlanned, const QString &defaultValue)
 {
-    QSet<QString> listedValues{defaultValue, {}};
+    QSet<QString> valuesToSkip{defaultValue, {}};
     for (const NodeValue &nodeValue : nodeValues) {
-        if (listedValues.contains(nodeValue.value.text))
+        if (valuesToSkip.contains(nodeValue.value.text))
             continue;
-        listedValues.insert(nodeValue.value.text);
+        valuesToSkip.insert(nodeValue.value.text);
         const QStringList nodeIds = nodeIdsWithValue(nodeValue.value.text, nodeValues);
-        const QString nodesText = nodeIds.size() == plan.nodes.size()
-                                      ? Text::tr("all %1").arg(nodeIds.size())
-                                  : nodeIds.size() <= 3 ? nodeIds.join(u", "_s)
-                                                        : Text::tr("%1 nodes").arg(nodeIds.size());
-        settings.append({settingName, nodeValue.value.text, nodesText,
+        const QString affectedNodesText =
+            nodeIds.size() == plan.nodes.size() ? Text::tr("all %1").arg(nodeIds.size())
+            : nodeIds.size() <= 3               ? nodeIds.join(u", "_s)
+                                                : Text::tr("%1 nodes").arg(nodeIds.size());
+        settings.append({settingName, nodeValue.value.text, affectedNodesText,
                          QFileInfo(nodeValue.value.place.file).fileName(), isPlanned});
     }
 }
@@ -157,23 +156,24 @@ void ImportState::addToSummary(const QString &settingName, const NodeValues &nod
 void reportPlannedChanges(ImportState &state)
 {
     for (const HomeReading &home : std::as_const(state.homes)) {
-        const Facts facts = NodeFactsBuilder(state.profile, state.plan, {}, home.names)
-                                .forNode(state.plan.nodes[home.nodeIndex]);
-        for (const EditTemplate &place : state.profile.settings) {
-            const QString &id = place.op.id;
-            const ConfigValue value = home.valueFor(id);
+        const Facts templateVariables = NodeFactsBuilder(state.profile, state.plan, {}, home.names)
+                                            .forNode(state.plan.nodes[home.nodeIndex]);
+        for (const EditTemplate &editRule : state.profile.settings) {
+            const QString &id = editRule.op.id;
+            const ConfigValue value = home.settingValue(id);
             const bool isUnusedClusterSetting = !home.isClustered &&
                                                 id.startsWith("clustering."_L1) &&
                                                 id != "clustering.enable"_L1;
-            if (place.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
+            if (editRule.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
                 isUnusedClusterSetting || home.ignoresSetting(id) ||
-                !facts.satisfies(place.condition))
+                !templateVariables.satisfies(editRule.condition))
                 continue;
-            const QString plannedValue = fillPlaceholders(place.op.value, facts);
-            if (wouldChange(value, place.op, plannedValue) && !state.isReported(value.place))
+            const QString plannedValue = fillPlaceholders(editRule.op.value, templateVariables);
+            if (wouldEditChangeValue(value, editRule.op, plannedValue) &&
+                !state.isReported(value.place))
                 state.addIssue(home, value.place,
-                               differenceIssue(place, home, withoutUrlPassword(value.text),
-                                               withoutUrlPassword(plannedValue).simplified()));
+                               plannedChangeIssue(editRule, home, withoutUrlPassword(value.text),
+                                                  withoutUrlPassword(plannedValue).simplified()));
         }
     }
 }

@@ -11,45 +11,48 @@ namespace {
 
 /// Reports missing files, duplicated elements and datasources (facts: files, datasource files), and
 /// Spark settings that lack a separator.
-void checkFiles(ImportState &state, const HomeReading &home)
+void checkConfigurationFiles(ImportState &state, const HomeReading &home)
 {
     for (const QString &path : home.survey.missingFiles)
         state.addIssue(home, {home.path + u'/' + path, 0},
                        {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
                         Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
                         Text::tr("Copy it from the pack")});
-    for (const auto &[ignored, usedLine] : home.duplicateElements) {
+    for (const auto &[ignored, effectiveLineNumber] : home.duplicateElements) {
         if (!state.isReported(ignored.place))
             state.addIssue(home, ignored.place,
                            {u"import.value.twice"_s,
                             Text::tr("%1: %2 exists twice").arg(home.id, ignored.text),
-                            Text::tr("The product uses line %1.").arg(usedLine),
+                            Text::tr("The product uses line %1.").arg(effectiveLineNumber),
                             Text::tr("Remove the other one"), Severity::Warning});
     }
-    for (const ConfigValue &key :
-         home.roles.testFlag(Role::Analyzer) ? home.unseparatedSparkKeys : QList<ConfigValue>())
+    for (const ConfigValue &key : home.roles.testFlag(Role::Analyzer)
+                                      ? home.sparkKeysWithoutSeparator
+                                      : QList<ConfigValue>())
         state.addIssue(home, key.place,
                        {u"import.spark.blank"_s,
                         Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
                         Text::tr("The server ignores the line."),
                         Text::tr("Add a space after %1").arg(key.text)});
     for (const DataSource &source : home.sources) {
-        const DataSource *first = home.findSource(&DatasourceInfo::name, source.name);
-        if (first != &source && first != nullptr)
+        const DataSource *firstOccurrence = home.findDatasource(&DatasourceInfo::name, source.name);
+        if (firstOccurrence != &source && firstOccurrence != nullptr)
             state.addIssue(
                 home, source.place,
                 {u"import.datasource.twice"_s,
                  Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
                  Text::tr(
                      "The first is in %1, line %2. The server then loads no further datasource.")
-                     .arg(first->place.file, QString::number(first->place.line)),
+                     .arg(firstOccurrence->place.file,
+                          QString::number(firstOccurrence->place.line)),
                  Text::tr("Remove one of them")});
     }
 }
 
-/// Reports that the component `referrer` names no datasource, or one that does not exist.
-void reportMissingSource(ImportState &state, const HomeReading &home, const QString &referrer,
-                         const ConfigValue &name)
+/// Reports a missing or empty datasource reference. `referrer` is the display name of the component
+/// that needs the datasource, such as "the mounted registry".
+void reportMissingDatasource(ImportState &state, const HomeReading &home, const QString &referrer,
+                             const ConfigValue &name)
 {
     state.addIssue(home, name.place,
                    name.text.isEmpty()
@@ -64,21 +67,22 @@ void reportMissingSource(ImportState &state, const HomeReading &home, const QStr
                                     Text::tr("Enter an existing datasource")});
 }
 
-void checkReferences(ImportState &state, const HomeReading &home)
+void checkDatasourceReferences(ImportState &state, const HomeReading &home)
 {
-    const DataSource *localSource = home.sourceFor(kLocalKey);
-    if (localSource == nullptr)
-        reportMissingSource(state, home, Text::tr("its own registry"), home.references[kLocalKey]);
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const ConfigValue name = home.references.value(shared.key);
-        const DataSource *source = home.sourceFor(shared.key);
-        if (source == nullptr && home.references.contains(shared.key))
-            reportMissingSource(state, home, Text::tr(shared.nameInMessages), name);
-        else if (source != nullptr && source == localSource)
+    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
+    if (localRegistryDatasource == nullptr)
+        reportMissingDatasource(state, home, Text::tr("its own registry"),
+                                home.datasourceRefsByDatabase[kLocalRegistryKey]);
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const ConfigValue name = home.datasourceRefsByDatabase.value(sharedDatabase.key);
+        const DataSource *source = home.datasourceForDatabase(sharedDatabase.key);
+        if (source == nullptr && home.datasourceRefsByDatabase.contains(sharedDatabase.key))
+            reportMissingDatasource(state, home, Text::tr(sharedDatabase.nameInMessages), name);
+        else if (source != nullptr && source == localRegistryDatasource)
             state.addIssue(home, name.place,
                            {u"import.database.local"_s,
                             Text::tr("%1 keeps %2 in its own database")
-                                .arg(home.id, Text::tr(shared.nameInMessages)),
+                                .arg(home.id, Text::tr(sharedDatabase.nameInMessages)),
                             Text::tr("\"%1\" is what this node's registry uses.").arg(name.text),
                             Text::tr("Enter the datasource that all nodes share")});
     }
@@ -86,12 +90,12 @@ void checkReferences(ImportState &state, const HomeReading &home)
 
 /// Reports event stores without a usable datasource, and unused HBase datasources. A datasource has
 /// no effect unless analytics-config.xml names it (facts: event store, stores).
-void checkStores(ImportState &state, const HomeReading &home)
+void checkRecordStores(ImportState &state, const HomeReading &home)
 {
-    for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
-        const DataSource *source = home.findSource(&DatasourceInfo::name, reference.text);
+    for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
+        const DataSource *source = home.findDatasource(&DatasourceInfo::name, reference.text);
         if (source == nullptr && !state.isReported(reference.place))
-            reportMissingSource(state, home, store, reference);
+            reportMissingDatasource(state, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
                  !state.isReported(source->urlValue.place))
             state.addIssue(home, source->urlValue.place,
@@ -99,7 +103,7 @@ void checkStores(ImportState &state, const HomeReading &home)
     }
     for (const DataSource &source : home.sources) {
         if (source.type == "HBASE"_L1 &&
-            std::ranges::count(home.stores, source.name, &ConfigValue::text) == 0)
+            std::ranges::count(home.datasourceNamesByStore, source.name, &ConfigValue::text) == 0)
             state.addIssue(
                 home, source.place,
                 {u"import.datasource.unused"_s,
@@ -114,7 +118,7 @@ void checkMount(ImportState &state, const HomeReading &home, const QString &path
     const Mount mount = home.mountAt(path);
     if (!mount.path.exists)
         return state.addIssue(
-            home, home.valueFor(u"registry.mount."_s + path.section(u'/', -1)).place,
+            home, home.settingValue(u"registry.mount."_s + path.section(u'/', -1)).place,
             {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
              Text::tr("It does not share that part of the registry."),
              Text::tr("Add the mount; `das-setup diff` shows it")});
@@ -137,18 +141,20 @@ void checkMounts(ImportState &state, const HomeReading &home)
     checkMount(state, home, kConfigMount);
     // A path that is mounted twice stops the registry from starting (facts: registry, duplicates).
     for (const Mount &mount : home.mounts) {
-        if (const Place first = home.mountAt(mount.path.text).path.place; first != mount.path.place)
+        if (const Place firstOccurrence = home.mountAt(mount.path.text).path.place;
+            firstOccurrence != mount.path.place)
             state.addIssue(home, mount.path.place,
                            {u"import.mount.twice"_s,
                             Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
                             Text::tr("The first is in line %1. The registry then does not start.")
-                                .arg(first.line),
+                                .arg(firstOccurrence.line),
                             Text::tr("Remove one of the two")});
     }
     // A wrong cacheId is only a hint, because the server ignores the cacheId of a remoteInstance
     // that has a dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
-    const DataSource *source = home.findSource(&DatasourceInfo::jndiName, mount.dataSource.text);
+    const DataSource *source =
+        home.findDatasource(&DatasourceInfo::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.exists && !mount.hasExpectedCacheId &&
         !source->url.isEmpty() && source->userValue.alias.isEmpty() &&
         withoutUrlPassword(source->url) == source->url)
@@ -171,30 +177,30 @@ void checkHaMode(ImportState &state)
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
             receiversWithoutHa.append(&home);
         else if (home.isHaWorker && !isReceiver)
-            state.addIssue(home, home.processorMode.place,
+            state.addIssue(home, home.eventProcessorMode.place,
                            {u"import.ha.role"_s,
                             Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
                             Text::tr("It may become active instead of a receiver."),
                             Text::tr("Turn off HA mode there")});
         else if (home.isHaWorker && ++haWorkerCount > 2)
-            state.addIssue(home, home.processorMode.place,
+            state.addIssue(home, home.eventProcessorMode.place,
                            {u"import.ha.many"_s,
                             Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
                             Text::tr("It publishes each event again."),
                             Text::tr("Turn off HA mode there")});
     }
-    const auto isOnStorm = [](const HomeReading *home) { return home->names.usesStorm; };
-    if ((haWorkerCount == 0 && std::ranges::all_of(receiversWithoutHa, isOnStorm)) ||
+    const auto usesApacheStorm = [](const HomeReading *home) { return home->names.usesStorm; };
+    if ((haWorkerCount == 0 && std::ranges::all_of(receiversWithoutHa, usesApacheStorm)) ||
         haWorkerCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
         return;
     for (const HomeReading *home : std::as_const(receiversWithoutHa))
         state.addIssue(
-            *home, home->processorMode.place,
+            *home, home->eventProcessorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
-             home->processorMode.exists
+             home->eventProcessorMode.exists
                  ? Text::tr(
                        "The mode \"%1\" is enabled first, so each receiver publishes every event.")
-                       .arg(home->processorMode.text)
+                       .arg(home->eventProcessorMode.text)
                  : Text::tr("No mode is enabled, so each receiver publishes every event."),
              Text::tr("Enable the mode HA, and disable the modes before it")});
 }
@@ -217,10 +223,10 @@ void checkHomes(ImportState &state)
 {
     checkHaMode(state);
     for (const HomeReading &home : std::as_const(state.homes)) {
-        checkReferences(state, home);
-        checkStores(state, home);
+        checkDatasourceReferences(state, home);
+        checkRecordStores(state, home);
         checkMounts(state, home);
-        checkFiles(state, home);
+        checkConfigurationFiles(state, home);
         if (!home.rolesAreKnown)
             state.addIssue(
                 home, {home.path, 0},

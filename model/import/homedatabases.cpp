@@ -48,13 +48,13 @@ TextMap datasourceFields(const DataSource &source)
     const DatabaseType &type =
         databaseTypeOf(url) == nullptr ? defaultDatabaseType() : *databaseTypeOf(url);
     const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
-    const bool isParsed = parts.type != nullptr;
-    const UrlTemplate urlTemplate =
-        isParsed ? UrlTemplate{{}, parts.database} : readUrlTemplate(url).value_or(UrlTemplate());
+    const bool isUrlParsed = parts.type != nullptr;
+    const UrlTemplate urlTemplate = isUrlParsed ? UrlTemplate{{}, parts.database}
+                                                : readUrlTemplate(url).value_or(UrlTemplate());
     const QString databaseUser = effectiveUser(url, source.user);
     return {{u"type"_s, type.name},
             {u"host"_s, parts.host},
-            {u"port"_s, isParsed ? parts.port : QString::number(type.port)},
+            {u"port"_s, isUrlParsed ? parts.port : QString::number(type.port)},
             {u"service"_s, parts.service},
             {u"sid"_s, parts.sid},
             {u"instance"_s, parts.instance},
@@ -64,7 +64,7 @@ TextMap datasourceFields(const DataSource &source)
             {u"user"_s, databaseUser},
             {u"schema"_s, parts.schema},
             {u"name"_s, type.usesUserAsDatabase ? databaseUser : urlTemplate.database},
-            {u"ownUrl"_s, isParsed || !urlTemplate.url.isEmpty() ? QString() : url}};
+            {u"ownUrl"_s, isUrlParsed || !urlTemplate.url.isEmpty() ? QString() : url}};
 }
 
 /// Reports problems with the datasource's URL and user, and returns true if the URL can be
@@ -81,7 +81,7 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
     }
     // Matches placeholders from the guides, such as "[MySQL DB url]", but not IPv6 addresses.
     static const QRegularExpression placeholderPattern(uR"(\[[^\]]*[g-zG-Z][^\]]*\])"_s);
-    static const QRegularExpression embeddedCredentials(u"//[^/]*@|:thin:[^@]+@"_s);
+    static const QRegularExpression urlCredentialsPattern(u"//[^/]*@|:thin:[^@]+@"_s);
     const std::optional<DatabaseUrl> url = readJdbcUrl(source.url);
     const auto reportInvalidUrl = [&](const QString &message, const QString &fix) {
         state.addIssue(home, source.urlValue.place,
@@ -93,11 +93,11 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
         return reportInvalidUrl(
             Text::tr("%1: the URL of %2 still contains a placeholder from the guide"),
             Text::tr("Replace the placeholder"));
-    if (!url && source.url.contains(embeddedCredentials))
+    if (!url && source.url.contains(urlCredentialsPattern))
         return reportInvalidUrl(
             Text::tr("%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE"),
             Text::tr("Correct it, or enter the database in the plan"));
-    if (url ? url->hadPassword : withoutUrlPassword(source.url) != source.url)
+    if (url ? url->urlContainedPassword : withoutUrlPassword(source.url) != source.url)
         state.addIssue(home, source.urlValue.place,
                        {u"mysql.url-options.secret"_s,
                         Text::tr("%1: the URL of %2 contains a password").arg(home.id, source.name),
@@ -122,106 +122,113 @@ struct ImportedDatabase {
 /// Collects each node's datasource fields, such as host and user, for one database of the plan.
 /// Reports nodes that use an embedded H2 database, unless `mayBeEmbedded` is true and no node uses
 /// a database server.
-void collectDatasourceFields(ImportState &state, ImportedDatabase &purpose, bool mayBeEmbedded,
-                             bool isNeeded)
+void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatabase,
+                             bool mayBeEmbedded, bool isDatabaseMandatory)
 {
-    NodeValues embeddedSources;
+    NodeValues embeddedDatasources;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        const DataSource *source = home.sourceFor(purpose.key);
-        if (source == nullptr || (purpose.key != kLocalKey && source == home.sourceFor(kLocalKey)))
+        const DataSource *source = home.datasourceForDatabase(importedDatabase.key);
+        if (source == nullptr || (importedDatabase.key != kLocalRegistryKey &&
+                                  source == home.datasourceForDatabase(kLocalRegistryKey)))
             continue;
-        if (isEmbeddedUrl(source->url) && isNeeded)
-            embeddedSources.append({&home, {source->name, source->urlValue.place}});
+        if (isEmbeddedUrl(source->url) && isDatabaseMandatory)
+            embeddedDatasources.append({&home, {source->name, source->urlValue.place}});
         if (isEmbeddedUrl(source->url) || !checkUrlAndUser(state, home, *source))
             continue;
         const QMap<QString, ConfigValue> fieldsOutsideUrl{{u"user"_s, source->userValue},
                                                           {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
-            if (const ConfigValue origin = fieldsOutsideUrl.value(key, source->urlValue);
-                origin.alias.isEmpty())
-                purpose.nodeValues[key].append({&home, {text, origin.place}});
+            if (const ConfigValue fieldOrigin = fieldsOutsideUrl.value(key, source->urlValue);
+                fieldOrigin.alias.isEmpty())
+                importedDatabase.nodeValues[key].append({&home, {text, fieldOrigin.place}});
         }
     }
-    purpose.database->isEmbedded =
-        mayBeEmbedded && purpose.nodeValues.isEmpty() && !embeddedSources.isEmpty();
-    for (const NodeValue &embedded : purpose.database->isEmbedded ? NodeValues() : embeddedSources)
-        state.addIssue(*embedded.home, embedded.value.place,
-                       embeddedDatabaseIssue(*embedded.home, embedded.value.text, !mayBeEmbedded));
+    importedDatabase.database->isEmbedded =
+        mayBeEmbedded && importedDatabase.nodeValues.isEmpty() && !embeddedDatasources.isEmpty();
+    for (const NodeValue &embeddedDatasource :
+         importedDatabase.database->isEmbedded ? NodeValues() : embeddedDatasources)
+        state.addIssue(*embeddedDatasource.home, embeddedDatasource.value.place,
+                       embeddedDatabaseIssue(*embeddedDatasource.home,
+                                             embeddedDatasource.value.text, !mayBeEmbedded));
 }
 
 /// Determines the value that most nodes have for each datasource field, and reports the nodes that
 /// differ. Differences between local registries are not reported, because each node may keep its
 /// own registry on any server.
-void resolveFieldsByMajority(ImportState &state, ImportedDatabase &purpose)
+void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatabase)
 {
-    const QString keyPrefix = u"databases/%1/"_s.arg(purpose.key);
-    const bool isLocalRegistry = purpose.key == kLocalKey;
-    const QString source = state.homes.first().names.sources.value(purpose.key).name;
-    bool isOnOneServer = !purpose.nodeValues.isEmpty();
+    const QString planKeyPrefix = u"databases/%1/"_s.arg(importedDatabase.key);
+    const bool isLocalRegistry = importedDatabase.key == kLocalRegistryKey;
+    const QString source = state.homes.first().names.sources.value(importedDatabase.key).name;
+    bool allNodesUseSameServer = !importedDatabase.nodeValues.isEmpty();
     for (const DatasourceField &field : kDatasourceFields) {
-        const NodeValues nodeValues = purpose.nodeValues.value(field.key);
+        const NodeValues nodeValues = importedDatabase.nodeValues.value(field.key);
         const QString settingName = Text::tr("%1 of %2").arg(Text::tr(field.label), source);
         const ConfigValue majorityValue =
             isLocalRegistry
-                ? majorityOf(nodeValues)
+                ? mostCommonValue(nodeValues)
                 : state.resolveByMajority(nodeValues, QString::fromLatin1(field.issueId),
-                                          settingName, keyPrefix + u"name"_s);
-        state.places.insert(keyPrefix + field.key, majorityValue.place);
+                                          settingName, planKeyPrefix + u"name"_s);
+        state.locationsByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
         state.addToSummary(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
         if (!isLocalRegistry || (isUnanimous(nodeValues) && field.key != "name"_L1))
-            (field.identifiesServer ? purpose.serverFields : purpose.databaseFields)
+            (field.identifiesServer ? importedDatabase.serverFields
+                                    : importedDatabase.databaseFields)
                 .insert(field.key, majorityValue.text);
         else if (field.identifiesServer)
-            isOnOneServer = false;
+            allNodesUseSameServer = false;
     }
-    if (!isOnOneServer)
-        purpose.serverFields.clear();
+    if (!allNodesUseSameServer)
+        importedDatabase.serverFields.clear();
 }
 
 /// Adds one connection to the plan for databases that are on the same server.
-void addConnection(ImportState &state, const QList<ImportedDatabase> &purposes)
+void addConnection(ImportState &state, const QList<ImportedDatabase> &databasesOnServer)
 {
-    const ImportedDatabase &first = purposes.first();
+    const ImportedDatabase &first = databasesOnServer.first();
     DatabaseConnection &connection = state.plan.connections.emplaceBack();
     if (state.plan.connections.size() > 1)
         connection.name = first.key;
-    NodeValues users;
-    for (const ImportedDatabase &purpose : purposes)
-        users.append({nullptr, majorityOf(purpose.nodeValues.value(u"user"_s))});
+    NodeValues databaseUsers;
+    for (const ImportedDatabase &importedDatabase : databasesOnServer)
+        databaseUsers.append(
+            {nullptr, mostCommonValue(importedDatabase.nodeValues.value(u"user"_s))});
     for (const Setting &setting : settingsOf(connection)) {
         setting.accessor.write(&connection, first.serverFields.value(setting.key));
-        state.places.insert(connectionKey(connection, setting.key),
-                            state.places.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
+        state.locationsByPlanKey.insert(
+            connectionPlanKey(connection, setting.key),
+            state.locationsByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
     }
     if (!connection.type->usesUserAsDatabase)
-        connection.user = majorityOf(users).text;
-    for (const ImportedDatabase &purpose : purposes) {
-        const QString user = purpose.databaseFields.value(u"user"_s);
+        connection.user = mostCommonValue(databaseUsers).text;
+    for (const ImportedDatabase &importedDatabase : databasesOnServer) {
+        const QString user = importedDatabase.databaseFields.value(u"user"_s);
         const bool usesConnectionUser =
             user == connection.user || connection.type->usesUserAsDatabase;
-        *purpose.database = {false, connection.name, purpose.databaseFields[u"name"_s],
-                             usesConnectionUser ? QString() : user};
-        purpose.database->schema = purpose.databaseFields[u"schema"_s];
-        purpose.database->url = purpose.databaseFields[u"ownUrl"_s];
+        *importedDatabase.database = {false, connection.name,
+                                      importedDatabase.databaseFields[u"name"_s],
+                                      usesConnectionUser ? QString() : user};
+        importedDatabase.database->schema = importedDatabase.databaseFields[u"schema"_s];
+        importedDatabase.database->url = importedDatabase.databaseFields[u"ownUrl"_s];
     }
 }
 
-/// Chooses a connection for the nodes' local registry databases if they are on different servers.
-/// The connection only supplies the JDBC driver, and is added if the plan has none with that
-/// driver.
+/// Chooses the connection that supplies the JDBC driver for the nodes' local registries when these
+/// are on different database servers. Adds a connection if none uses the required driver.
 void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
-    const NodeValues drivers = localRegistry.nodeValues.value(u"driverClass"_s);
-    if (!localRegistry.serverFields.isEmpty() || !isUnanimous(drivers))
+    const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);
+    if (!localRegistry.serverFields.isEmpty() || !isUnanimous(driverClassNames))
         return;
-    const DataSource &source = *drivers.first().home->sourceFor(kLocalKey);
+    const DataSource &source =
+        *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryKey);
     auto found =
         std::ranges::find_if(plan.connections, [&source](const DatabaseConnection &connection) {
             return driverClassOf(connection, source.url) == source.driver.text;
         });
     if (found == plan.connections.end()) {
         found = plan.connections.insert(found, connectionForUrl(source.url, plan.connection()));
-        found->name = kLocalKey;
+        found->name = kLocalRegistryKey;
         found->driverClass = source.driver.text;
         found->host = found->url = QString();
     }
@@ -234,17 +241,18 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
 {
     ClusterPlan &plan = state.plan;
     NodePlan &node = plan.nodes[name.home->nodeIndex];
-    const DataSource &source = *name.home->sourceFor(kLocalKey);
+    const DataSource &source = *name.home->datasourceForDatabase(kLocalRegistryKey);
     const QString url = withoutUrlPassword(source.url);
     node.database = name.value.text;
-    state.places.insert(name.home->nodeKey() + u"/database"_s, name.value.place);
+    state.locationsByPlanKey.insert(name.home->nodeKey() + u"/database"_s, name.value.place);
     if (const auto parts = readJdbcUrl(url); parts && parts->schema != plan.databases.local.schema)
         node.databaseSchema = parts->schema;
     if (!isSameUrl(jdbcUrl(plan, node), url)) {
         node.databaseSchema.clear();
         node.databaseUrl = url;
     }
-    if (source.userValue.alias.isEmpty() && effectiveUser(url, source.user) != userOf(plan, node))
+    if (source.userValue.alias.isEmpty() &&
+        effectiveUser(url, source.user) != databaseUserOf(plan, node))
         node.databaseUser = effectiveUser(url, source.user);
 }
 
@@ -253,32 +261,37 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
 void importDatabases(ImportState &state)
 {
     ClusterPlan &plan = state.plan;
-    QList<QList<ImportedDatabase>> servers;
-    const auto importOneDatabase = [&](ImportedDatabase purpose, bool mayBeEmbedded,
-                                       bool isNeeded) {
-        collectDatasourceFields(state, purpose, mayBeEmbedded, isNeeded);
-        resolveFieldsByMajority(state, purpose);
-        const auto sameServer =
-            std::ranges::find_if(servers, [&purpose](const QList<ImportedDatabase> &server) {
-                return server.first().serverFields == purpose.serverFields;
+    QList<QList<ImportedDatabase>> databasesGroupedByServer;
+    const auto importOneDatabase = [&](ImportedDatabase importedDatabase, bool mayBeEmbedded,
+                                       bool isDatabaseMandatory) {
+        collectDatasourceFields(state, importedDatabase, mayBeEmbedded, isDatabaseMandatory);
+        resolveFieldsByMajority(state, importedDatabase);
+        const auto matchingServerGroup = std::ranges::find_if(
+            databasesGroupedByServer, [&importedDatabase](const QList<ImportedDatabase> &server) {
+                return server.first().serverFields == importedDatabase.serverFields;
             });
-        if (!purpose.serverFields.isEmpty())
-            (sameServer == servers.end() ? servers.emplaceBack() : *sameServer).append(purpose);
-        return purpose;
+        if (!importedDatabase.serverFields.isEmpty())
+            (matchingServerGroup == databasesGroupedByServer.end()
+                 ? databasesGroupedByServer.emplaceBack()
+                 : *matchingServerGroup)
+                .append(importedDatabase);
+        return importedDatabase;
     };
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (!shared.holdsEvents || plan.eventStore.kind == EventStoreKind::Database)
-            importOneDatabase({shared.key, &(plan.databases.*shared.member)}, shared.mayBeEmbedded,
-                              shared.isMandatory);
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        if (!sharedDatabase.isEventStoreDatabase ||
+            plan.eventStore.kind == EventStoreKind::Database)
+            importOneDatabase({sharedDatabase.key, &(plan.databases.*sharedDatabase.member)},
+                              sharedDatabase.mayBeEmbedded, sharedDatabase.isMandatory);
     }
     const ImportedDatabase localRegistry =
-        importOneDatabase({kLocalKey, &plan.databases.local}, true, true);
+        importOneDatabase({kLocalRegistryKey, &plan.databases.local}, true, true);
     // The connection with the most databases becomes the first connection of the plan.
-    std::ranges::stable_sort(servers, std::ranges::greater{}, &QList<ImportedDatabase>::size);
-    if (!servers.isEmpty())
+    std::ranges::stable_sort(databasesGroupedByServer, std::ranges::greater{},
+                             &QList<ImportedDatabase>::size);
+    if (!databasesGroupedByServer.isEmpty())
         plan.connections.clear();
-    for (const QList<ImportedDatabase> &purposes : std::as_const(servers))
-        addConnection(state, purposes);
+    for (const QList<ImportedDatabase> &databasesOnServer : std::as_const(databasesGroupedByServer))
+        addConnection(state, databasesOnServer);
     chooseLocalRegistryConnection(plan, localRegistry);
     for (const NodeValue &name : localRegistry.nodeValues.value(u"name"_s))
         importLocalRegistry(state, name);

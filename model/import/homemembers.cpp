@@ -11,12 +11,12 @@ namespace {
 
 bool usesMemberList(const HomeReading &home)
 {
-    return home.valueFor(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
+    return home.settingValue(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
 }
 
 /// Returns true if the nodes with `role` serve as the cluster's well-known members: every node's
 /// member list names exactly those nodes. At least two nodes, but not all, must have the role.
-bool areWellKnownMembers(Role role, const ImportState &state)
+bool isWellKnownMemberRole(Role role, const ImportState &state)
 {
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
     const auto listsOnlyNodesWithRole = [&](const HomeReading &home) {
@@ -33,45 +33,48 @@ bool areWellKnownMembers(Role role, const ImportState &state)
 /// Reports a node whose own cluster address differs from the address in the other nodes' member
 /// lists.
 ///
-/// The plan keeps the node's own address, because the node may have moved. The listed address is
-/// used instead if the own one is a loopback address, or if the node's other settings confirm it.
-void checkAnnouncedAddress(ImportState &state, QSet<QString> &knownEndpoints)
+/// The plan normally keeps the address from the node's own axis2.xml, because the node may have
+/// moved. The address from the member lists is used instead if the node's own address is a loopback
+/// address, or if the node's member list or high-availability settings also contain it.
+void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
 {
-    QSet<QString> listedEndpoints;
+    QSet<QString> memberListEndpoints;
     for (const HomeReading &home : std::as_const(state.homes))
-        listedEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
-    const QSet<QString> unknownEndpoints = listedEndpoints - knownEndpoints;
-    const QString listedEndpoint =
-        unknownEndpoints.size() == 1 ? *unknownEndpoints.cbegin() : QString();
-    const QString host = hostOf(listedEndpoint);
+        memberListEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
+    const QSet<QString> endpointsWithoutNode = memberListEndpoints - importedEndpoints;
+    const QString unmatchedEndpoint =
+        endpointsWithoutNode.size() == 1 ? *endpointsWithoutNode.cbegin() : QString();
+    const QString host = hostOf(unmatchedEndpoint);
     // Returns true if the node's high-availability settings use the host from the member lists,
     // while the node's own cluster address is a different one.
-    const auto haUsesListedHost = [&](const HomeReading &home) {
-        return home.names.address != host && home.valueFor(u"ha.eventSync"_s).text == host;
+    const auto haSyncUsesUnmatchedHost = [&](const HomeReading &home) {
+        return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
-    const auto isUnlisted = [&](const HomeReading &home) {
+    const auto isAbsentFromMemberLists = [&](const HomeReading &home) {
         return isIpv4(home.names.address) &&
-               (!listedEndpoints.contains(home.endpoint) || haUsesListedHost(home));
+               (!memberListEndpoints.contains(home.endpoint) || haSyncUsesUnmatchedHost(home));
     };
-    const auto listsUnknownEndpoint = [&listedEndpoint](const HomeReading &home) {
-        return home.listsMember(listedEndpoint);
+    const auto listsUnmatchedEndpoint = [&unmatchedEndpoint](const HomeReading &home) {
+        return home.listsMember(unmatchedEndpoint);
     };
-    if (!isIpv4(host) || isLoopback(host) || std::ranges::count_if(state.homes, isUnlisted) != 1 ||
-        std::ranges::count_if(state.homes, listsUnknownEndpoint) < 2)
+    if (!isIpv4(host) || isLoopback(host) ||
+        std::ranges::count_if(state.homes, isAbsentFromMemberLists) != 1 ||
+        std::ranges::count_if(state.homes, listsUnmatchedEndpoint) < 2)
         return;
-    HomeReading &home = *std::ranges::find_if(state.homes, isUnlisted);
+    HomeReading &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
     NodePlan &node = state.plan.nodes[home.nodeIndex];
     state.addIssue(
-        home, home.valueFor(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
+        home,
+        home.settingValue(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
         {isLoopback(node.ip) ? u"node.ip.loopback"_s : u"import.member.address"_s,
          Text::tr("%1 announces %2, but is listed as %3")
-             .arg(home.id, node.endpoint(), listedEndpoint),
+             .arg(home.id, node.endpoint(), unmatchedEndpoint),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    knownEndpoints.insert(home.endpoint = listedEndpoint);
-    if (isLoopback(node.ip) || listsUnknownEndpoint(home) || haUsesListedHost(home)) {
+    importedEndpoints.insert(home.endpoint = unmatchedEndpoint);
+    if (isLoopback(node.ip) || listsUnmatchedEndpoint(home) || haSyncUsesUnmatchedHost(home)) {
         node.ip = host;
-        node.port = listedEndpoint.section(u':', -1).toInt();
+        node.port = unmatchedEndpoint.section(u':', -1).toInt();
     }
 }
 
@@ -92,36 +95,36 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 }
 
 void checkMemberList(ImportState &state, const HomeReading &home,
-                     const QSet<QString> &knownEndpoints)
+                     const QSet<QString> &importedEndpoints)
 {
-    const Place listPlace = home.valueFor(u"clustering.members"_s).place;
-    QStringList unknownEndpoints = home.names.members.keys();
-    unknownEndpoints.removeIf(
-        [&knownEndpoints](const QString &member) { return knownEndpoints.contains(member); });
-    unknownEndpoints.sort();
-    for (const QString &member : std::as_const(unknownEndpoints))
-        state.addIssue(home, {listPlace.file, home.names.members[member]},
+    const Place memberListLocation = home.settingValue(u"clustering.members"_s).place;
+    QStringList endpointsWithoutNode = home.names.members.keys();
+    endpointsWithoutNode.removeIf(
+        [&importedEndpoints](const QString &member) { return importedEndpoints.contains(member); });
+    endpointsWithoutNode.sort();
+    for (const QString &member : std::as_const(endpointsWithoutNode))
+        state.addIssue(home, {memberListLocation.file, home.names.members[member]},
                        unknownMemberIssue(home.id, member));
     const std::optional<Role> wellKnownRole = state.plan.cluster.wellKnownMembers;
-    QList<const HomeReading *> unlistedNodes;
-    bool listsAnotherNode = false;
+    QList<const HomeReading *> nodesAbsentFromMemberList;
+    bool memberListHasAnyPeer = false;
     for (const HomeReading &other : std::as_const(state.homes)) {
         if (&other == &home || (wellKnownRole && !other.roles.testFlag(*wellKnownRole)))
             continue;
         if (home.listsMember(other.endpoint))
-            listsAnotherNode = true;
+            memberListHasAnyPeer = true;
         else
-            unlistedNodes.append(&other);
+            nodesAbsentFromMemberList.append(&other);
     }
-    for (const HomeReading *other : std::as_const(unlistedNodes))
-        state.addIssue(home, listPlace,
+    for (const HomeReading *other : std::as_const(nodesAbsentFromMemberList))
+        state.addIssue(home, memberListLocation,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
                             .arg(home.id, other->id, other->endpoint),
-                        listsAnotherNode ? Text::tr("It finds that node only through others.")
-                                         : Text::tr("It lists no other node at all."),
+                        memberListHasAnyPeer ? Text::tr("It finds that node only through others.")
+                                             : Text::tr("It lists no other node at all."),
                         Text::tr("Add the member"),
-                        listsAnotherNode ? Severity::Warning : Severity::Error});
+                        memberListHasAnyPeer ? Severity::Warning : Severity::Error});
 }
 
 } // namespace
@@ -130,20 +133,20 @@ void importMembers(ImportState &state)
 {
     const bool isCustomMembership = std::ranges::any_of(state.homes, &Home::hasCustomMembership) &&
                                     isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
-    if (isCustomMembership || !state.quorumMember.isEmpty())
+    if (isCustomMembership || !state.quorumServerEndpoint.isEmpty())
         state.plan.cluster.membership = Membership::Keep;
     const auto wellKnownRole = std::ranges::find_if(
-        allRoles(), [&](Role role) { return areWellKnownMembers(role, state); });
+        allRoles(), [&](Role role) { return isWellKnownMemberRole(role, state); });
     if (wellKnownRole != allRoles().end())
         state.plan.cluster.wellKnownMembers = *wellKnownRole;
-    QSet<QString> knownEndpoints{state.quorumMember};
+    QSet<QString> importedEndpoints{state.quorumServerEndpoint};
     for (const HomeReading &home : std::as_const(state.homes))
-        knownEndpoints.insert(home.endpoint);
+        importedEndpoints.insert(home.endpoint);
     if (!isCustomMembership)
-        checkAnnouncedAddress(state, knownEndpoints);
+        checkAnnouncedAddress(state, importedEndpoints);
     for (const HomeReading &home : std::as_const(state.homes)) {
         if (usesMemberList(home))
-            checkMemberList(state, home, knownEndpoints);
+            checkMemberList(state, home, importedEndpoints);
     }
 }
 

@@ -8,54 +8,60 @@ namespace {
 
 /// Checks whether an XML element on the path to a setting occurs more than once, and adds the first
 /// such element to `home.duplicateElements`.
-void findDuplicateElements(PackFiles &files, const EditTemplate &place, HomeReading &home)
+void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeReading &home)
 {
-    const XmlPath path = parseXmlPath(place.op.location).value_or(XmlPath());
-    const PackElement file{&files.document(place.path, place.kind)};
+    const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
+    const PackElement file{&files.document(editRule.path, editRule.kind)};
     for (qsizetype depth = 2; depth <= path.steps.size(); ++depth) {
         const QString partialPath = XmlPath{path.steps.first(depth), {}}.text();
-        const QList<PackElement> found = file.all(partialPath);
-        if (found.size() < 2)
+        const QList<PackElement> matchingElements = file.all(partialPath);
+        if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const Place usedPlace = file.value(partialPath).place;
-        const Place ignoredPlace =
-            (usedPlace == found.first().place() ? found.last() : found.first()).place();
+        const Place effectiveElementLocation = file.value(partialPath).place;
+        const Place ignoredElementLocation =
+            (effectiveElementLocation == matchingElements.first().place()
+                 ? matchingElements.last()
+                 : matchingElements.first())
+                .place();
         home.duplicateElements.append(
-            {{step.predicates.isEmpty() ? step.name : step.predicates.first().value, ignoredPlace},
-             usedPlace.line});
+            {{step.predicates.isEmpty() ? step.name : step.predicates.first().value,
+              ignoredElementLocation},
+             effectiveElementLocation.line});
         return;
     }
 }
 
 /// Finds lines of Spark's configuration in which the space between a key and its value is missing,
-/// and adds them to `home.unseparatedSparkKeys`.
-void findUnseparatedSparkKeys(PackFiles &files, const EditTemplate &place, HomeReading &home)
+/// and adds them to `home.sparkKeysWithoutSeparator`.
+void findSparkKeysWithoutSeparator(PackFiles &files, const EditTemplate &editRule,
+                                   HomeReading &home)
 {
-    const PackDocument &file = files.document(place.path, place.kind);
-    const QString &key = place.op.location;
-    for (const Property &entry : propertiesOf(file.source)) {
-        if (entry.key.size() > key.size() && entry.key.startsWith(key) &&
-            entry.key[key.size()] != u'.')
-            home.unseparatedSparkKeys.append({key, {file.file, file.lines.at(entry.begin)}});
+    const PackDocument &file = files.document(editRule.path, editRule.kind);
+    const QString &key = editRule.op.location;
+    for (const Property &property : propertiesOf(file.source)) {
+        if (property.key.size() > key.size() && property.key.startsWith(key) &&
+            property.key[key.size()] != u'.')
+            home.sparkKeysWithoutSeparator.append(
+                {key, {file.file, file.lines.at(property.begin)}});
     }
 }
 
 } // namespace
 
-bool HomeReading::ignoresSetting(const QString &editId) const
+bool HomeReading::ignoresSetting(const QString &settingId) const
 {
-    const QString idPrefix = editId.section(u'.', 0, 0);
-    if (idPrefix == "sync"_L1)
-        return editId != "sync.enabled"_L1 && valueFor(u"sync.enabled"_s).text != "true"_L1;
-    if (const auto enclosingValue = values.constFind(editId.section(u'.', 0, -2));
-        enclosingValue != values.cend())
-        return !enclosingValue->exists;
+    const QString settingIdPrefix = settingId.section(u'.', 0, 0);
+    if (settingIdPrefix == "sync"_L1)
+        return settingId != "sync.enabled"_L1 && settingValue(u"sync.enabled"_s).text != "true"_L1;
+    if (const auto parentSettingValue = values.constFind(settingId.section(u'.', 0, -2));
+        parentSettingValue != values.cend())
+        return !parentSettingValue->exists;
     // Only analyzers read the Spark settings (facts: spark, settings).
-    return (editId == "server.offset"_L1 && names.hasOffsetOption) ||
-           (idPrefix == "store"_L1 && !valueFor(editId).exists) ||
-           (idPrefix == "ha"_L1 && !isHaWorker) ||
-           (idPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
+    return (settingId == "server.offset"_L1 && names.hasOffsetOption) ||
+           (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
+           (settingIdPrefix == "ha"_L1 && !isHaWorker) ||
+           (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
 }
 
 Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile)
@@ -64,21 +70,22 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
     HomeReading home{readHome(files, profile)};
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
-    const Facts facts = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});
-    for (const EditTemplate &place : profile.settings) {
-        if (place.op.secret || place.op.location.contains("${item."_L1))
+    const Facts templateVariables = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});
+    for (const EditTemplate &editRule : profile.settings) {
+        if (editRule.op.secret || editRule.op.location.contains("${item."_L1))
             continue;
-        home.values.insert(place.op.id, files.value(place, facts));
-        if (!place.op.reason.isEmpty() &&
-            (place.path.endsWith("/carbon.xml"_L1) || place.path.endsWith("/axis2.xml"_L1)))
-            findDuplicateElements(files, place, home);
-        else if (place.op.value.startsWith("${spark."_L1) && place.kind == DocumentKind::Properties)
-            findUnseparatedSparkKeys(files, place, home);
+        home.values.insert(editRule.op.id, files.value(editRule, templateVariables));
+        if (!editRule.op.reason.isEmpty() &&
+            (editRule.path.endsWith("/carbon.xml"_L1) || editRule.path.endsWith("/axis2.xml"_L1)))
+            findDuplicateElements(files, editRule, home);
+        else if (editRule.op.value.startsWith("${spark."_L1) &&
+                 editRule.kind == DocumentKind::Properties)
+            findSparkKeysWithoutSeparator(files, editRule, home);
     }
     if (files.error())
         return tl::unexpected(*files.error());
-    home.endpoint =
-        u"%1:%2"_s.arg(home.names.address).arg(home.valueFor(u"clustering.port"_s).text.toInt());
+    home.endpoint = u"%1:%2"_s.arg(home.names.address)
+                        .arg(home.settingValue(u"clustering.port"_s).text.toInt());
     home.survey = surveyPack(*opened.pack, profile);
     home.survey.path = opened.path;
     return home;

@@ -10,7 +10,7 @@ namespace das {
 /// An XML element that occurs twice in a configuration file. The product uses only one of them.
 struct RepeatedElement {
     ConfigValue ignored; ///< The name and position of the occurrence that the product ignores.
-    qint64 usedLine = 0; ///< The line of the occurrence that the product uses.
+    qint64 effectiveLineNumber = 0; ///< The line of the occurrence that the product uses.
 };
 
 /// Everything that the import has read from one installation folder.
@@ -23,19 +23,19 @@ struct HomeReading : Home {
     /// The values in the configuration files, keyed by setting ID, such as "clustering.port".
     QHash<QString, ConfigValue> values = {};
     /// The keys in Spark's configuration that lack the space between key and value.
-    QList<ConfigValue> unseparatedSparkKeys = {};
+    QList<ConfigValue> sparkKeysWithoutSeparator = {};
     QList<RepeatedElement> duplicateElements = {};
     std::optional<Roles> declaredRoles = {};
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackSurvey survey = {};
 
-    /// Returns the node's value for the setting with the ID `editId`, such as "clustering.port".
-    ConfigValue valueFor(const QString &editId) const { return values.value(editId); }
+    /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
+    ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
-    bool ignoresSetting(const QString &editId) const;
+    bool ignoresSetting(const QString &settingId) const;
 };
 
 /// The value that one installation folder has for a setting.
@@ -57,27 +57,27 @@ struct IssueDraft {
 /// The working state that all steps of the import read and extend.
 struct ImportState : ImportedCluster {
     const ProductProfile &profile;
-    /// The installation folders being imported. Folders that still have only original files are
-    /// removed from this list once the roles have been assigned.
+    /// The installation folders being imported. Unconfigured folders (freshly unpacked product
+    /// packs) are removed from this list after the node roles have been assigned.
     QList<HomeReading> homes = {};
     /// The file and line from which each plan value was read, keyed by its key in the plan.
-    QMap<QString, Place> places = {};
-    /// The index in `issues` of each reported disagreement between nodes, so that repetitions can
-    /// be merged. The key consists of issue ID, found value, majority value and node ID.
+    QMap<QString, Place> locationsByPlanKey = {};
+    /// Maps each reported mismatch between nodes to its index in `issues`, so that it is reported
+    /// only once. The key is {issue ID, the node's value, the majority value, node ID}.
     QHash<QStringList, qsizetype> issueIndexByMismatch{};
-    /// The file positions that have no issue of their own, because an existing issue lists them as
-    /// "Also in FILE, line N".
-    QList<Place> placesMergedIntoIssues = {};
+    /// File positions that were appended to an existing issue, as in "Also in carbon.xml, line 12",
+    /// instead of being reported as separate issues.
+    QList<Place> mergedIssueLocations = {};
     /// The "host:port" of an extra server that joins the cluster only to provide a majority
     /// (quorum), and is therefore left out of the plan. Empty if there is none.
-    QString quorumMember = {};
+    QString quorumServerEndpoint = {};
 
     /// Adds an issue for a node at the given file position.
     void addIssue(const HomeReading &home, const Place &place, const IssueDraft &draft);
     /// Returns true if an issue already mentions this file position.
     bool isReported(const Place &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
-    NodeValues collectNodeValues(const QString &editId) const;
+    NodeValues collectNodeValues(const QString &settingId) const;
     /// Returns the majority value and adds an issue for each node that has a different one.
     /// `settingName` is a display name such as "the cluster domain". `planKey` is the setting's key
     /// in the plan, or empty if it has none.
@@ -90,7 +90,7 @@ struct ImportState : ImportedCluster {
 };
 
 /// Returns the most frequent value, preferring the first on a tie, or an empty value for no input.
-ConfigValue majorityOf(const NodeValues &nodeValues);
+ConfigValue mostCommonValue(const NodeValues &nodeValues);
 /// Returns true if the list is not empty and all nodes in it have the same value.
 bool isUnanimous(const NodeValues &nodeValues);
 /// Returns the issue for a datasource that uses an embedded H2 database. The issue is an error if
@@ -111,8 +111,7 @@ void assignNodeIds(QList<HomeReading> &homes);
 /// Roles are set by the start command, which is not stored in the installation folder. They are
 /// therefore inferred from Java options, node IDs and role-specific settings.
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
-/// Fills the plan's settings from the nodes' configuration files. Each value is read from the
-/// location to which a deployment would write it.
+/// Fills the plan's settings, such as the cluster domain, from the nodes' configuration files.
 void importSettings(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);
@@ -120,9 +119,11 @@ void importDatabases(ImportState &state);
 void importMembers(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
 void checkHomes(ImportState &state);
-/// Reports each configuration value that deploying the imported plan would change, unless it has
-/// been reported already. The issue is an error if the product profile defines an issue ID for that
-/// setting, and a hint otherwise.
+/// Reports each configuration value that deploying the imported plan would change. Skips values
+/// that already have an issue.
+///
+/// The issue is an error if the product profile defines an issue ID for the setting, and a hint
+/// otherwise.
 void reportPlannedChanges(ImportState &state);
 
 } // namespace das

@@ -41,8 +41,9 @@ std::optional<Roles> rolesFromNodeId(const QString &id)
 /// Returns true if the Spark settings, which only analyzers read, differ from the original files.
 bool hasSparkSettings(const HomeReading &home)
 {
-    const ConfigValue count = home.valueFor("spark.masterCount"_L1);
-    return home.valueFor("spark.symbolicLink"_L1).exists || (count.exists && count.text != "1"_L1);
+    const ConfigValue count = home.settingValue("spark.masterCount"_L1);
+    return home.settingValue("spark.symbolicLink"_L1).exists ||
+           (count.exists && count.text != "1"_L1);
 }
 
 /// Returns true if the node is probably an event receiver. This is assumed if the event processor's
@@ -50,7 +51,8 @@ bool hasSparkSettings(const HomeReading &home)
 bool looksLikeReceiver(const HomeReading &home)
 {
     return home.isHaWorker || home.names.usesStorm ||
-           (home.valueFor("ha.on"_L1).text == "true"_L1 && home.processorMode.text != "HA"_L1);
+           (home.settingValue("ha.on"_L1).text == "true"_L1 &&
+            home.eventProcessorMode.text != "HA"_L1);
 }
 
 /// Guesses unknown roles: HA mode indicates a receiver and Spark settings indicate an analyzer.
@@ -59,7 +61,7 @@ bool looksLikeReceiver(const HomeReading &home)
 /// becomes a receiver, because two would publish each event twice.
 void guessRoles(QList<HomeReading> &homes)
 {
-    const bool anyHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
+    const bool anyNodeHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
     bool hasReceiver = std::ranges::any_of(homes, [](const HomeReading &home) {
         return looksLikeReceiver(home) || home.roles.testFlag(Role::Receiver);
     });
@@ -69,15 +71,15 @@ void guessRoles(QList<HomeReading> &homes)
         home.roles = kAllRoles;
         home.roles.setFlag(Role::Receiver,
                            looksLikeReceiver(home) || !std::exchange(hasReceiver, true));
-        home.roles.setFlag(Role::Analyzer, !anyHasSparkSettings || hasSparkSettings(home));
+        home.roles.setFlag(Role::Analyzer, !anyNodeHasSparkSettings || hasSparkSettings(home));
     }
 }
 
 /// Returns true if the nodes match WSO2's "minimum high availability" pattern: two nodes that may
 /// each have all roles.
 ///
-/// Both nodes must have HA mode enabled. If both have Spark settings, it is enough that one has HA
-/// mode or that the roles of both are known.
+/// Normally both nodes must have the event processor's HA mode enabled. If both nodes have Spark
+/// settings, it is enough that one node has HA mode, or that the roles of both nodes are known.
 bool isMinimumHaPair(const QList<HomeReading> &homes)
 {
     const auto mayHaveAllRoles = [](const HomeReading &home) {
@@ -105,7 +107,7 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
     for (const EditTemplate &place : profile.settings) {
         if (!place.op.id.startsWith("without."_L1))
             continue;
-        QStringList values{home.valueFor(place.op.id).text};
+        QStringList values{home.settingValue(place.op.id).text};
         if (isRunning)
             values =
                 QStringList{QString()} + home.snapshot->options.filter(place.op.location + u'=');
@@ -121,18 +123,18 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
 
 void assignNodeIds(QList<HomeReading> &homes)
 {
-    QList<QStringList> idCandidates(6);
+    QList<QStringList> candidateNodeIdLists(6);
     for (const HomeReading &home : homes) {
         const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
         const auto folder = [&home](int levelFromEnd) {
             return home.path.section(u'/', -levelFromEnd, -levelFromEnd);
         };
         QStringList names{folder(1), host.section(u'.', 0, 0), folder(2), folder(3), folder(4)};
-        names.append(u"node%1"_s.arg(idCandidates.first().size() + 1));
+        names.append(u"node%1"_s.arg(candidateNodeIdLists.first().size() + 1));
         for (qsizetype i = 0; i < names.size(); ++i)
-            idCandidates[i].append(toNodeId(names[i]));
+            candidateNodeIdLists[i].append(toNodeId(names[i]));
     }
-    const QStringList ids = *std::ranges::find_if(idCandidates, areUsableNodeIds);
+    const QStringList ids = *std::ranges::find_if(candidateNodeIdLists, areUsableNodeIds);
     for (qsizetype i = 0; i < homes.size(); ++i)
         homes[i].id = ids[i];
 }
@@ -156,10 +158,11 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
     guessRoles(homes);
     // The dashboard role cannot be detected from Java options, so the last node gets that role if
     // no other node has it.
-    Roles coveredRoles;
+    Roles rolesOfAllNodes;
     for (const HomeReading &home : std::as_const(homes))
-        coveredRoles |= home.roles;
-    if (!coveredRoles.testFlag(Role::Dashboard) && !homes.isEmpty() && homes.last().declaredRoles)
+        rolesOfAllNodes |= home.roles;
+    if (!rolesOfAllNodes.testFlag(Role::Dashboard) && !homes.isEmpty() &&
+        homes.last().declaredRoles)
         homes.last().roles |= Role::Dashboard;
     const bool hasOneRolePerNode = std::ranges::all_of(
         homes, [](const HomeReading &home) { return rolesOf(home.roles).size() == 1; });

@@ -13,11 +13,12 @@ namespace {
 
 /// Stores a value in the plan. A value that the plan cannot hold, such as a non-numeric port, is
 /// reported as an issue instead.
-void importValue(ImportState &state, const QString &planKey, const ConfigValue &found)
+void importValue(ImportState &state, const QString &planKey, const ConfigValue &configuredValue)
 {
-    state.places.insert(planKey, found.place);
+    state.locationsByPlanKey.insert(planKey, configuredValue.place);
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
-    if (const QVariant value = valueFromText(found.text, currentPlanValue); value.isValid())
+    if (const QVariant value = valueFromText(configuredValue.text, currentPlanValue);
+        value.isValid())
         return setValueAt(state.plan, planKey, value);
     // Store -1 for an unreadable number, so that validation fails. Otherwise the plan would keep
     // its default value and deploy it unnoticed.
@@ -25,9 +26,9 @@ void importValue(ImportState &state, const QString &planKey, const ConfigValue &
         setValueAt(state.plan, planKey, -1);
     state.issues.append(
         {u"import.value"_s, Severity::Error, planKey,
-         Text::tr("A plan cannot contain the value \"%1\"").arg(found.text),
+         Text::tr("A plan cannot contain the value \"%1\"").arg(configuredValue.text),
          Text::tr("The product does not accept it either, or replaces it at the start."),
-         Fix{Text::tr("Correct it there, or enter it in the plan")}, found.place});
+         Fix{Text::tr("Correct it there, or enter it in the plan")}, configuredValue.place});
 }
 
 void importMajorityValue(ImportState &state, const QString &planKey, const NodeValues &nodeValues,
@@ -39,12 +40,12 @@ void importMajorityValue(ImportState &state, const QString &planKey, const NodeV
                     state.resolveByMajority(nodeValues, issueId, settingName, planKey));
 }
 
-void importPerNodeValue(ImportState &state, const QString &key, const QString &editId)
+void importPerNodeValue(ImportState &state, const QString &key, const QString &settingId)
 {
-    for (const NodeValue &nodeValue : state.collectNodeValues(editId)) {
+    for (const NodeValue &nodeValue : state.collectNodeValues(settingId)) {
         const QString planKey = nodeValue.home->nodeKey() + u'/' + key;
         const std::optional<PlanValue> planValue = valueAt(state.plan, planKey);
-        if (planValue && !state.places.contains(planKey)) {
+        if (planValue && !state.locationsByPlanKey.contains(planKey)) {
             importValue(state, planKey, nodeValue.value);
             state.addToSummary(Text::tr(planValue->setting->label), {nodeValue}, true);
         }
@@ -56,50 +57,52 @@ void importPerNodeValue(ImportState &state, const QString &key, const QString &e
 ///
 /// A setting that the plan does not store is listed in the import summary if it has a display name.
 /// It is compared across the nodes if it has an issue ID.
-void importProfileSetting(ImportState &state, const EditTemplate &place)
+void importProfileSetting(ImportState &state, const EditTemplate &editRule)
 {
     static const QRegularExpression setting(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
-    const QRegularExpressionMatch name = setting.match(place.op.value);
+    const QRegularExpressionMatch name = setting.match(editRule.op.value);
     const QString key = name.captured(1) + u'/' + name.captured(2);
-    const QString settingName = place.displayName.isEmpty() ? key : profileText(place.displayName);
-    const QString issueId = place.issueId.isEmpty() ? u"import.setting"_s : place.issueId;
+    const QString settingName =
+        editRule.displayName.isEmpty() ? key : profileText(editRule.displayName);
+    const QString issueId = editRule.issueId.isEmpty() ? u"import.setting"_s : editRule.issueId;
     if (key.startsWith("node/"_L1))
-        return importPerNodeValue(state, name.captured(2), place.op.id);
-    if (valueAt(state.plan, key) && !state.places.contains(key))
-        return importMajorityValue(state, key, state.collectNodeValues(place.op.id), issueId,
+        return importPerNodeValue(state, name.captured(2), editRule.op.id);
+    if (valueAt(state.plan, key) && !state.locationsByPlanKey.contains(key))
+        return importMajorityValue(state, key, state.collectNodeValues(editRule.op.id), issueId,
                                    settingName);
     const NodeValues nodeValues =
-        place.displayName.isEmpty() ? NodeValues() : state.collectNodeValues(place.op.id);
-    state.addToSummary(settingName, nodeValues, !place.op.reason.isEmpty(),
-                       place.op.defaultValue.value_or(QString()));
-    if (!place.issueId.isEmpty())
+        editRule.displayName.isEmpty() ? NodeValues() : state.collectNodeValues(editRule.op.id);
+    state.addToSummary(settingName, nodeValues, !editRule.op.reason.isEmpty(),
+                       editRule.op.defaultValue.value_or(QString()));
+    if (!editRule.issueId.isEmpty())
         state.resolveByMajority(nodeValues, issueId, settingName);
 }
 
 /// Imports the plan settings that do not appear literally in the configuration files and must be
 /// inferred, such as the kind of event store.
-void importDerivedSettings(ImportState &state)
+void importInferredSettings(ImportState &state)
 {
-    const auto majorityValue = [&state](const QString &editId) {
-        return majorityOf(state.collectNodeValues(editId));
+    const auto majorityValue = [&state](const QString &settingId) {
+        return mostCommonValue(state.collectNodeValues(settingId));
     };
-    const ConfigValue sync = majorityValue(u"sync.enabled"_s);
+    const ConfigValue syncEnabledValue = majorityValue(u"sync.enabled"_s);
     importValue(state, u"deploymentSync/kind"_s,
-                {kSyncWords[sync.text == "true"_L1 ? 0 : 1].word, sync.place});
+                {kSyncKindKeywords[syncEnabledValue.text == "true"_L1 ? 0 : 1].word,
+                 syncEnabledValue.place});
     if (const ConfigValue store = majorityValue(u"store.events.hbase"_s); store.exists)
         importValue(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
-    const QString target = majorityValue(u"registry.mount.config.target"_s).text;
-    if (target != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())
-        state.plan.registry.configPath = target;
+    const QString configMountTarget = majorityValue(u"registry.mount.config.target"_s).text;
+    if (configMountTarget != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())
+        state.plan.registry.configPath = configMountTarget;
     const NodeValues mountKinds = state.collectNodeValues(u"registry.mount.governance.kind"_s) +
                                   state.collectNodeValues(u"registry.mount.config.kind"_s);
     if (isUnanimous(mountKinds) && mountKinds.first().value.text == "virtual"_L1)
         state.plan.registry.mount = MountKind::Virtual;
-    NodeValues masters = state.collectNodeValues(u"spark.master"_s);
-    for (NodeValue &nodeValue : masters)
+    NodeValues sparkMasterValues = state.collectNodeValues(u"spark.master"_s);
+    for (NodeValue &nodeValue : sparkMasterValues)
         nodeValue.value.text =
             isExternalSpark(nodeValue.value.text) ? nodeValue.value.text : QString();
-    importMajorityValue(state, u"spark/master"_s, masters, u"import.spark.external"_s,
+    importMajorityValue(state, u"spark/master"_s, sparkMasterValues, u"import.spark.external"_s,
                         Text::tr("the external Spark master"));
 }
 
@@ -107,7 +110,7 @@ void importDerivedSettings(ImportState &state)
 /// import summary. A node counts as using the vault if any datasource password has a vault alias.
 void importDatasourceSettings(ImportState &state)
 {
-    NodeValues vaultUsage;
+    NodeValues vaultUsageByNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
     for (const HomeReading &home : std::as_const(state.homes)) {
         ConfigValue usesVault{valueToText(false), home.sources.value(0).place};
@@ -117,9 +120,9 @@ void importDatasourceSettings(ImportState &state)
             if (!source.alias.isEmpty())
                 usesVault = {valueToText(true), source.place};
         }
-        vaultUsage.append({&home, usesVault});
+        vaultUsageByNode.append({&home, usesVault});
     }
-    importMajorityValue(state, u"cluster/secureVault"_s, vaultUsage, u"import.vault.use"_s,
+    importMajorityValue(state, u"cluster/secureVault"_s, vaultUsageByNode, u"import.vault.use"_s,
                         Text::tr("the use of Secure Vault"));
     for (const auto &[name, nodeValues] : poolSizesByDatasource.asKeyValueRange())
         state.addToSummary(Text::tr("the largest pool of %1").arg(name), nodeValues, false,
@@ -130,16 +133,16 @@ void importDatasourceSettings(ImportState &state)
 /// node may commit (facts: subversion, synchronizer).
 void importSvnCommitterNode(ImportState &state)
 {
-    QString &committer = state.plan.deploymentSync.autoCommitNode;
+    QString &committerNodeId = state.plan.deploymentSync.autoCommitNode;
     const QString key = u"deploymentSync/autoCommitNode"_s;
     for (const auto &[home, commits] : state.collectNodeValues(u"sync.autoCommit"_s)) {
-        if (commits.text == "true"_L1 && !committer.isEmpty())
+        if (commits.text == "true"_L1 && !committerNodeId.isEmpty())
             state.addIssue(*home, commits.place,
                            {u"import.sync.commit"_s,
-                            Text::tr("%1 and %2 both commit").arg(home->id, committer),
+                            Text::tr("%1 and %2 both commit").arg(home->id, committerNodeId),
                             Text::tr("Two nodes that commit overwrite each other's artifacts."),
                             Text::tr("Set AutoCommit to false on all but one")});
-        else if (commits.text == "true"_L1 || !state.places.contains(key))
+        else if (commits.text == "true"_L1 || !state.locationsByPlanKey.contains(key))
             importValue(state, key,
                         {commits.text == "true"_L1 ? home->id : QString(), commits.place});
     }
@@ -149,23 +152,25 @@ void importSvnCommitterNode(ImportState &state)
 
 void importSettings(ImportState &state)
 {
-    const Facts product = flagFactsFor(state.profile, {}, {});
-    for (const EditTemplate &place : state.profile.settings) {
-        if (product.satisfies(place.condition.split(u' ').filter(u"product."_s).join(u' ')))
-            importProfileSetting(state, place);
+    const Facts productVariables = flagFactsFor(state.profile, {}, {});
+    for (const EditTemplate &editRule : state.profile.settings) {
+        if (productVariables.satisfies(
+                editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
+            importProfileSetting(state, editRule);
     }
-    importDerivedSettings(state);
+    importInferredSettings(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
     for (const HomeReading &home : std::as_const(state.homes)) {
         NodePlan &node = state.plan.nodes[home.nodeIndex];
         // Ignore the product's default heap size and any size below the plan's minimum.
-        if (node.heapSize == state.profile.traits.heapSize || megabytesOf(node.heapSize) < 256)
+        if (node.heapSize == state.profile.traits.heapSize ||
+            heapSizeInMegabytes(node.heapSize) < 256)
             node.heapSize.clear();
         // A node in a container image has a loopback cluster address until it starts, so take its
         // real address from its high-availability settings.
         if (home.names.setsAddressAtStartup && home.isHaWorker)
-            node.ip = home.valueFor(u"ha.eventSync"_s).text;
+            node.ip = home.settingValue(u"ha.eventSync"_s).text;
     }
 }
 

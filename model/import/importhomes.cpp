@@ -26,14 +26,14 @@ tl::unexpected<UnsupportedHome> unsupportedHomeError(const Error &error,
 
 /// Caches the plan that a deployment saved in a node's backup. The JSON text is kept to recognize
 /// the same plan on other nodes without parsing it again.
-struct DeployedPlan {
+struct DeployedPlanCache {
     QByteArray json;
     ClusterPlan plan;
 };
 
 /// Reads the node's roles from the plan that the latest deployment saved in the node's backup
 /// folder. `planCache` avoids parsing the same plan again for each node.
-void readDeployedRoles(HomeReading &home, DeployedPlan &planCache)
+void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
 {
     QList<BackupSet> backups = backupSets(home.survey.path).value_or(QList<BackupSet>());
     backups.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
@@ -48,9 +48,9 @@ void readDeployedRoles(HomeReading &home, DeployedPlan &planCache)
         home.declaredRoles = node->roles;
 }
 
-/// Excludes from the import a server that only provides the cluster's majority (quorum) and uses
-/// only embedded databases (facts: clustering, split brain). If the plan included that server, it
-/// would be given a share of the search index.
+/// Excludes a quorum-only server from the import. Such a server uses only embedded databases and
+/// joins the cluster just to prevent a split brain (facts: clustering, split brain). As a node of
+/// the plan, it would wrongly receive shards of the search index.
 void excludeQuorumMember(ImportState &state)
 {
     const auto member = std::ranges::find_if(state.homes, [](const HomeReading &home) {
@@ -60,9 +60,9 @@ void excludeQuorumMember(ImportState &state)
     if (member == state.homes.end() || state.homes.size() < 3 ||
         !(state.homes[0].survey.isQuorumEnabled || state.homes[1].survey.isQuorumEnabled))
         return;
-    state.quorumMember = member->endpoint;
+    state.quorumServerEndpoint = member->endpoint;
     state.issues.append({u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
-                         Text::tr("%1 only counts for the quorum").arg(state.quorumMember),
+                         Text::tr("%1 only counts for the quorum").arg(state.quorumServerEndpoint),
                          Text::tr("DAS Setup does not change this server or the member lists."),
                          Fix{Text::tr("Nothing to do")}, Place{member->survey.path}});
     state.homes.erase(member);
@@ -75,7 +75,7 @@ PackSurveys addNodes(ImportState &state)
 {
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
-    PackSurveys surveys;
+    PackSurveys inspectionResults;
     for (HomeReading &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
@@ -85,8 +85,8 @@ PackSurveys addNodes(ImportState &state)
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
         home.survey.path = home.path;
-        surveys.homes.insert(node.filesPath(), home.survey);
-        state.places.insert(home.nodeKey() + u"/home"_s, {home.path});
+        inspectionResults.homes.insert(node.filesPath(), home.survey);
+        state.locationsByPlanKey.insert(home.nodeKey() + u"/home"_s, {home.path});
         if (home.survey.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
@@ -95,27 +95,28 @@ PackSurveys addNodes(ImportState &state)
                             Text::tr("Configure it, or do not import it")});
     }
     state.homes.removeIf([](const HomeReading &home) { return home.survey.editedFiles.isEmpty(); });
-    return surveys;
+    return inspectionResults;
 }
 
 /// Adds the issues that validate() finds, each with the file and line that its value came from.
 /// Issues that the import has already reported in more detail are skipped.
-void addValidationIssues(ImportState &state, const PackSurveys &surveys)
+void addValidationIssues(ImportState &state, const PackSurveys &inspectionResults)
 {
     const QList<Issue> importIssues = state.issues;
-    for (Issue &issue : validate(state.plan, &state.profile, surveys)) {
+    for (Issue &issue : validate(state.plan, &state.profile, inspectionResults)) {
         const QString node = issue.where.section(u'/', 0, 1);
         const auto isSameIssue = [&](const Issue &other) {
             return (other.id == "import.home.stock"_L1 && other.where == node) ||
                    (other.id == "import.value"_L1 && other.where == issue.where) ||
                    (other.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
         };
-        issue.place = state.places.value(issue.where, state.places.value(node + u"/home"_s));
-        // Different folder paths cause only a warning here. The imported folders may be local
-        // copies, while the real installation folders have the same path on every host.
-        if (issue.id == "spark.home.different"_L1 && needsPack(state.plan))
+        issue.place = state.locationsByPlanKey.value(
+            issue.where, state.locationsByPlanKey.value(node + u"/home"_s));
+        // Downgrade "analyzers have different installation paths" to a warning. The user may have
+        // imported local copies, whose paths say nothing about the real paths on the hosts.
+        if (issue.id == "spark.home.different"_L1 && needsProductPack(state.plan))
             continue;
-        if (issue.id == "spark.symbolic-link.missing"_L1 && needsPack(state.plan)) {
+        if (issue.id == "spark.symbolic-link.missing"_L1 && needsProductPack(state.plan)) {
             issue.severity = Severity::Warning;
             issue.fix = {
                 Text::tr("If these are copies, enter the installation folders in the plan. "
@@ -127,7 +128,7 @@ void addValidationIssues(ImportState &state, const PackSurveys &surveys)
 }
 
 /// Removes the cluster-related issues if the import consists of a single standalone server.
-void handleStandaloneServer(ImportState &state)
+void dropClusterIssuesIfStandalone(ImportState &state)
 {
     const HomeReading &home = state.homes.first();
     if (state.plan.nodes.size() > 1 || home.isHaWorker || home.isClustered)
@@ -138,9 +139,9 @@ void handleStandaloneServer(ImportState &state)
     static const QRegularExpression standaloneIssueIds(
         uR"(\Aimport\.(datasource|file|node)\.|\.twice\z)"_s);
     state.issues.removeIf([](const Issue &issue) {
-        return !isPackRule(issue.id) && !issue.id.contains(standaloneIssueIds);
+        return !isPackContentRule(issue.id) && !issue.id.contains(standaloneIssueIds);
     });
-    state.addIssue(home, home.valueFor(u"clustering.enable"_s).place,
+    state.addIssue(home, home.settingValue(u"clustering.enable"_s).place,
                    {u"import.standalone"_s, Text::tr("%1 is a standalone server").arg(home.id),
                     QString(), Text::tr("To create a cluster, add a second node"), Severity::Hint});
 }
@@ -187,7 +188,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
 {
     ImportState state{{}, *opened.profile};
     state.plan.product = opened.profile->id;
-    DeployedPlan planCache;
+    DeployedPlanCache planCache;
     // Most values are equal on all nodes, so they are interned to save memory.
     QSet<QString> internedTexts;
     for (const OpenedHome &openedHome : opened.homes) {
@@ -202,15 +203,15 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         state.homes.append(*std::move(home));
     }
     excludeQuorumMember(state);
-    const PackSurveys surveys = addNodes(state);
+    const PackSurveys inspectionResults = addNodes(state);
     if (!state.homes.isEmpty()) {
         importSettings(state);
         importDatabases(state);
         importMembers(state);
         checkHomes(state);
-        addValidationIssues(state, surveys);
+        addValidationIssues(state, inspectionResults);
         reportPlannedChanges(state);
-        handleStandaloneServer(state);
+        dropClusterIssuesIfStandalone(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
     return static_cast<ImportedCluster>(state);

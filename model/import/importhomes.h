@@ -30,8 +30,8 @@ struct OpenedHomes {
 /// The reason why a folder cannot be imported.
 struct UnsupportedHome {
     Error error;
-    /// True if the path is not an acceptable installation folder, and false if reading its files
-    /// failed while the product was being identified.
+    /// True if the path was rejected, for example because it contains no supported product. False
+    /// if the import failed because of an error while reading the files.
     bool isUnsupported = false;
     /// The IDs of the possible products, if the files do not identify a single one.
     QStringList candidates;
@@ -45,7 +45,7 @@ tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
                                                      const QString &product = {});
 
 /// One row of the import summary: a setting that was found, and whether the plan contains it.
-struct HomeSetting {
+struct ImportSummaryRow {
     QString name; ///< The translated name of the setting, such as "the cluster domain".
     QString value;
     QString nodes; ///< The nodes that have this value, such as "all 7" or "node1, node2".
@@ -53,14 +53,14 @@ struct HomeSetting {
     /// True if the plan contains the setting. Otherwise a deployment leaves it unchanged.
     bool isPlanned = false;
 
-    bool operator==(const HomeSetting &) const = default;
+    bool operator==(const ImportSummaryRow &) const = default;
 };
 
 /// The result of an import: the reconstructed plan, its issues and a summary of the settings.
 struct ImportedCluster {
     ClusterPlan plan;
     QList<Issue> issues; ///< The issues of the import and of validate(), errors first.
-    QList<HomeSetting> settings;
+    QList<ImportSummaryRow> settings;
 };
 
 /// Reconstructs a plan from configured installation folders, without importing any password.

@@ -63,7 +63,7 @@ QString keyringKey(const ClusterPlan &plan, const QString &name)
         const DatabaseConnection &connection = plan.connectionOf(database);
         return databaseKeyringKey(connection,
                                   database.url.isEmpty() ? connection.url : database.url,
-                                  userOf(plan, database));
+                                  databaseUserOf(plan, database));
     }
     return {};
 }
@@ -73,7 +73,7 @@ QStringList keyringPasswordNames(const ClusterPlan &plan)
     QStringList names;
     for (const DatabaseConnection &connection : plan.connections)
         names.append(passwordName(plan, connection));
-    return names + extraUserPasswordNames(plan) + QStringList{kSvnPasswordName};
+    return names + perDatabasePasswordNames(plan) + QStringList{kSvnPasswordName};
 }
 
 } // namespace das

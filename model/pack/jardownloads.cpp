@@ -106,7 +106,7 @@ void addJarToPlan(ClusterPlan &plan, const QString &path)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {
         if (connection.type->name == type->name && connection.driverJar.isEmpty() &&
-            unsupportedScheme(plan, connection).isEmpty()) {
+            unsupportedJdbcScheme(plan, connection).isEmpty()) {
             connection.driverJar = path;
             connection.driverClass = type->driverClasses.front();
         }

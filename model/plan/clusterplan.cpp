@@ -14,15 +14,15 @@ const QList<Role> &allRoles()
 
 QString roleName(Role role)
 {
-    const auto *row = std::ranges::find(kRoleWords, role, &Keyword<Role>::value);
-    return row == kRoleWords.end() ? QString() : QString(row->word);
+    const auto *row = std::ranges::find(kRoleKeywords, role, &Keyword<Role>::value);
+    return row == kRoleKeywords.end() ? QString() : QString(row->word);
 }
 
 std::optional<Role> roleNamed(QStringView name)
 {
-    const auto *row =
-        std::ranges::find_if(kRoleWords, [name](const auto &entry) { return entry.word == name; });
-    return row == kRoleWords.end() ? std::nullopt : std::optional(row->value);
+    const auto *row = std::ranges::find_if(
+        kRoleKeywords, [name](const auto &entry) { return entry.word == name; });
+    return row == kRoleKeywords.end() ? std::nullopt : std::optional(row->value);
 }
 
 QList<Role> rolesOf(Roles roles)
@@ -42,15 +42,15 @@ QStringList roleNames(Roles roles)
 
 QString patternName(Pattern pattern)
 {
-    const auto *row = std::ranges::find(kPatternWords, pattern, &Keyword<Pattern>::value);
-    return row == kPatternWords.end() ? QString() : QString(row->word);
+    const auto *row = std::ranges::find(kPatternKeywords, pattern, &Keyword<Pattern>::value);
+    return row == kPatternKeywords.end() ? QString() : QString(row->word);
 }
 
 std::optional<Pattern> patternNamed(QStringView name)
 {
     const auto *row = std::ranges::find_if(
-        kPatternWords, [name](const auto &entry) { return entry.word == name; });
-    return row == kPatternWords.end() ? std::nullopt : std::optional(row->value);
+        kPatternKeywords, [name](const auto &entry) { return entry.word == name; });
+    return row == kPatternKeywords.end() ? std::nullopt : std::optional(row->value);
 }
 
 QList<NodePlan> ClusterPlan::nodesWith(Role role) const
@@ -75,17 +75,18 @@ const NodePlan *ClusterPlan::node(QStringView id) const
     return found == nodes.end() ? nullptr : &*found;
 }
 
-int megabytesOf(const QString &heapSize)
+int heapSizeInMegabytes(const QString &heapSize)
 {
     static const QRegularExpression sizePattern(u"\\A([1-9][0-9]{0,11})([kKmMgG]?)\\z"_s);
     const QRegularExpressionMatch match = sizePattern.match(heapSize);
     const qint64 number = match.captured(1).toLongLong();
     const QString unit = match.captured(2).toLower();
-    constexpr qint64 kUnitFactor = 1024;
-    const qint64 size = unit == u'g' ? number * kUnitFactor
-                        : unit == u'm'
-                            ? number
-                            : number / (unit == u'k' ? kUnitFactor : kUnitFactor * kUnitFactor);
+    constexpr qint64 kBinaryUnitFactor = 1024;
+    const qint64 size =
+        unit == u'g' ? number * kBinaryUnitFactor
+        : unit == u'm'
+            ? number
+            : number / (unit == u'k' ? kBinaryUnitFactor : kBinaryUnitFactor * kBinaryUnitFactor);
     return size > std::numeric_limits<int>::max() ? 0 : int(size);
 }
 
@@ -96,14 +97,14 @@ bool isStandalone(const ClusterPlan &plan)
 
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
 {
-    int receivers = 0;
-    bool isAmongFirstTwo = false;
+    int receiverCount = 0;
+    bool isAmongFirstTwoReceivers = false;
     for (const NodePlan &other : plan.nodes) {
         if (!other.roles.testFlag(Role::Receiver))
             continue;
-        isAmongFirstTwo = isAmongFirstTwo || other.id == node.id;
-        if (++receivers == 2)
-            return isAmongFirstTwo;
+        isAmongFirstTwoReceivers = isAmongFirstTwoReceivers || other.id == node.id;
+        if (++receiverCount == 2)
+            return isAmongFirstTwoReceivers;
     }
     return false;
 }
@@ -121,7 +122,7 @@ bool isSvnKitBundle(const QString &path)
     return bundlePattern.match(path).hasMatch();
 }
 
-bool needsPack(const ClusterPlan &plan)
+bool needsProductPack(const ClusterPlan &plan)
 {
     return plan.nodes.isEmpty() || std::ranges::any_of(plan.nodes, [](const NodePlan &node) {
                return node.snapshot.isEmpty();

@@ -60,22 +60,23 @@ struct Keyword {
 // Clang 14 needs this explicit deduction guide because it cannot deduce aggregate arguments.
 template <typename Enum>
 Keyword(Enum, QLatin1StringView) -> Keyword<Enum>;
-inline constexpr std::array kRoleWords{
+inline constexpr std::array kRoleKeywords{
     Keyword{Role::Receiver, "receiver"_L1}, Keyword{Role::Indexer, "indexer"_L1},
     Keyword{Role::Analyzer, "analyzer"_L1}, Keyword{Role::Dashboard, "dashboard"_L1}};
-inline constexpr std::array kPatternWords{
+inline constexpr std::array kPatternKeywords{
     Keyword{Pattern::FullyDistributed, "fully-distributed"_L1},
     Keyword{Pattern::MinimumHa, "minimum-ha"_L1}, Keyword{Pattern::Custom, "custom"_L1}};
-inline constexpr std::array kEventStoreWords{
+inline constexpr std::array kEventStoreKeywords{
     Keyword{EventStoreKind::HBase, "hbase"_L1}, Keyword{EventStoreKind::Database, "database"_L1},
-    Keyword{EventStoreKind::Database, "mysql"_L1}}; // Version 1 of the plan file uses "mysql".
-inline constexpr std::array kSyncWords{Keyword{SyncKind::Svn, "svn"_L1},
-                                       Keyword{SyncKind::None, "none"_L1}};
+    // Also accept "mysql", which version 1 of the plan file uses for a database event store.
+    Keyword{EventStoreKind::Database, "mysql"_L1}};
+inline constexpr std::array kSyncKindKeywords{Keyword{SyncKind::Svn, "svn"_L1},
+                                              Keyword{SyncKind::None, "none"_L1}};
 
-inline constexpr std::array kMountWords{Keyword{MountKind::Replace, "replace"_L1},
-                                        Keyword{MountKind::Virtual, "virtual"_L1}};
-inline constexpr std::array kMembershipWords{Keyword{Membership::Wka, "wka"_L1},
-                                             Keyword{Membership::Keep, "keep"_L1}};
+inline constexpr std::array kMountKindKeywords{Keyword{MountKind::Replace, "replace"_L1},
+                                               Keyword{MountKind::Virtual, "virtual"_L1}};
+inline constexpr std::array kMembershipKeywords{Keyword{Membership::Wka, "wka"_L1},
+                                                Keyword{Membership::Keep, "keep"_L1}};
 
 /// Describes a database server and the database user that the nodes sign in with.
 struct DatabaseConnection {
@@ -121,8 +122,8 @@ struct Database {
     QString url = {};
     QJsonObject unknownKeys = {};
 
-    /// Returns true if the plan puts the database on a server by setting its name, user or URL.
-    /// The datasource of any other database is left unchanged.
+    /// Returns true if the plan places this database on a server by setting its name, user or URL.
+    /// If it returns false, a deployment leaves the database's existing datasource unchanged.
     bool isPlanned() const
     {
         return !isEmbedded && !(name.isEmpty() && user.isEmpty() && url.isEmpty());
@@ -247,7 +248,7 @@ struct NodePlan {
     QString managementHostName;
     /// The name of the database that holds the node's local registry (datasource WSO2_CARBON_DB).
     QString database;
-    // If set, the next three members override the values of Databases::local for this node.
+    // If set, the database user, schema and URL below override Databases::local for this node.
     QString databaseUser;
     QString databaseSchema;
     QString databaseUrl;
@@ -305,7 +306,7 @@ struct ClusterPlan {
 
 /// Converts a Java heap size such as "4g" or "2048m" to megabytes. Returns 0 if the text is not a
 /// valid size or the result does not fit in an int.
-int megabytesOf(const QString &heapSize);
+int heapSizeInMegabytes(const QString &heapSize);
 
 /// Returns true if the plan describes a single unclustered server: one node at 127.0.0.1, the
 /// address in the original files.
@@ -324,8 +325,8 @@ bool isExternalSpark(const QString &master);
 /// rather than one of the plain jars of the public SVNKit release.
 bool isSvnKitBundle(const QString &path);
 
-/// Returns true if the plan needs the product pack (the zip from WSO2). It does unless it has nodes
-/// and each of them has a snapshot, which is a saved copy of its configuration files.
-bool needsPack(const ClusterPlan &plan);
+/// Returns true if the plan needs the product pack (the zip from WSO2). Returns false only if the
+/// plan has nodes and each node has a snapshot, which is a saved copy of its configuration files.
+bool needsProductPack(const ClusterPlan &plan);
 
 } // namespace das

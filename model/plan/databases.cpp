@@ -41,7 +41,7 @@ constexpr std::array kSharedDatabases{
                    .title = QT_TRANSLATE_NOOP("das", "Metrics"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the metrics"),
                    .purpose = "metrics of all nodes"_L1,
-                   .tables = TableSource::MetricsScript,
+                   .tables = TableCreationMethod::MetricsScript,
                    .datasourceFile = "metrics-datasources.xml"_L1,
                    .datasourceName = "WSO2_METRICS_DB"_L1,
                    .jndiName = "jdbc/WSO2MetricsDB"_L1,
@@ -52,7 +52,7 @@ constexpr std::array kSharedDatabases{
                    .title = QT_TRANSLATE_NOOP("das", "Processed data"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the processed data"),
                    .purpose = "processed data"_L1,
-                   .tables = TableSource::Product,
+                   .tables = TableCreationMethod::Product,
                    .datasourceFile = "analytics-datasources.xml"_L1,
                    .datasourceName = "WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB"_L1},
     SharedDatabase{.key = "eventStore"_L1,
@@ -61,11 +61,11 @@ constexpr std::array kSharedDatabases{
                    .title = QT_TRANSLATE_NOOP("das", "Events"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the event store"),
                    .purpose = "events"_L1,
-                   .tables = TableSource::Product,
+                   .tables = TableCreationMethod::Product,
                    .datasourceFile = "analytics-datasources.xml"_L1,
                    .datasourceName = "WSO2_ANALYTICS_EVENT_STORE_DB"_L1,
                    .presence = Presence::IfSet,
-                   .holdsEvents = true},
+                   .isEventStoreDatabase = true},
     // API Manager looks up the statistics datasource by this JNDI name
     // (facts: clients, statistics).
     SharedDatabase{.key = "statistics"_L1,
@@ -74,26 +74,26 @@ constexpr std::array kSharedDatabases{
                    .title = QT_TRANSLATE_NOOP("das", "Statistics of API Manager"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the statistics of API Manager"),
                    .purpose = "statistics that API Manager reads"_L1,
-                   .tables = TableSource::SparkScripts,
+                   .tables = TableCreationMethod::SparkScripts,
                    .datasourceFile = "stats-datasources.xml"_L1,
                    .datasourceName = "WSO2AM_STATS_DB"_L1,
                    .jndiName = "jdbc/WSO2AM_STATS_DB"_L1,
                    .presence = Presence::IfSet,
-                   .productPrefixes = {"wso2am-analytics-"_L1}},
+                   .productIdPrefixes = {"wso2am-analytics-"_L1}},
     SharedDatabase{.key = "geolocation"_L1,
                    .member = &Databases::geolocation,
                    .defaultName = "geolocationdb"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Locations of IP addresses"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the locations of IP addresses"),
                    .purpose = "places of IP addresses"_L1,
-                   .tables = TableSource::Manual,
+                   .tables = TableCreationMethod::Manual,
                    .datasourceFile = "geolocation-datasources.xml"_L1,
                    .datasourceName = "GEO_LOCATION_DATA"_L1,
                    .jndiName = "jdbc/GEO_LOCATION_DATA"_L1,
                    .presence = Presence::IfSet,
                    .isMandatory = false,
                    .mayBeEmbedded = true,
-                   .productPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
+                   .productIdPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
 };
 
 /// Returns true if `connection` has the same host, port and user as the plan's first connection.
@@ -114,8 +114,8 @@ std::span<const SharedDatabase> sharedDatabases()
 
 bool SharedDatabase::existsInProduct(const QString &product) const
 {
-    return productPrefixes.front().isEmpty() ||
-           std::ranges::any_of(productPrefixes, [&product](QLatin1StringView prefix) {
+    return productIdPrefixes.front().isEmpty() ||
+           std::ranges::any_of(productIdPrefixes, [&product](QLatin1StringView prefix) {
                return !prefix.isEmpty() && product.startsWith(prefix);
            });
 }
@@ -124,30 +124,30 @@ bool SharedDatabase::isNeededBy(const ClusterPlan &plan) const
 {
     const Database &database = plan.databases.*member;
     if (!existsInProduct(plan.product) ||
-        (holdsEvents && plan.eventStore.kind != EventStoreKind::Database))
+        (isEventStoreDatabase && plan.eventStore.kind != EventStoreKind::Database))
         return false;
     return !database.isEmbedded && (isMandatory || database != Database());
 }
 
-QString SharedDatabase::nameKey() const
+QString SharedDatabase::namePlanKey() const
 {
     return u"databases/%1/name"_s.arg(key);
 }
 
-QString connectionKey(const DatabaseConnection &connection, QLatin1StringView value)
+QString connectionPlanKey(const DatabaseConnection &connection, QLatin1StringView settingKey)
 {
-    return u"connections/%1/%2"_s.arg(connection.name, value);
+    return u"connections/%1/%2"_s.arg(connection.name, settingKey);
 }
 
-QString connectionKey(QLatin1StringView value)
+QString connectionPlanKey(QLatin1StringView settingKey)
 {
-    return u"connections/*/"_s + value;
+    return u"connections/*/"_s + settingKey;
 }
 
-QString withConnectionWildcard(const ClusterPlan &plan, const QString &key)
+QString wildcardFirstConnectionName(const ClusterPlan &plan, const QString &key)
 {
-    const QString first = connectionKey(plan.connection(), {});
-    return key.startsWith(first) ? connectionKey({}) + key.sliced(first.size()) : key;
+    const QString first = connectionPlanKey(plan.connection(), {});
+    return key.startsWith(first) ? connectionPlanKey({}) + key.sliced(first.size()) : key;
 }
 
 Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node)
@@ -180,29 +180,29 @@ QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node)
 
 ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    ClusterPlan filtered = plan;
-    const auto isOnOtherServer = [&](const Database &database) {
+    ClusterPlan filteredCopy = plan;
+    const auto usesDifferentConnection = [&](const Database &database) {
         return plan.connectionOf(database).name != connection.name;
     };
-    for (const SharedDatabase &shared : kSharedDatabases) {
-        if (isOnOtherServer(plan.databases.*shared.member))
-            filtered.databases.*shared.member = {.isEmbedded = true};
+    for (const SharedDatabase &sharedDatabase : kSharedDatabases) {
+        if (usesDifferentConnection(plan.databases.*sharedDatabase.member))
+            filteredCopy.databases.*sharedDatabase.member = {.isEmbedded = true};
     }
-    const bool isLocalDefaultOnServer = !isOnOtherServer(plan.databases.local);
-    bool hasLocalRegistryOnServer = isLocalDefaultOnServer;
-    for (NodePlan &node : filtered.nodes) {
-        const bool isOnThisServer =
+    const bool localRegistriesUseConnection = !usesDifferentConnection(plan.databases.local);
+    bool serverHasAnyLocalRegistry = localRegistriesUseConnection;
+    for (NodePlan &node : filteredCopy.nodes) {
+        const bool serverHasNodeRegistry =
             node.databaseUrl.isEmpty()
-                ? isLocalDefaultOnServer
+                ? localRegistriesUseConnection
                 : isSameServer(connectionForUrl(node.databaseUrl, connection), connection);
-        hasLocalRegistryOnServer |= isOnThisServer;
-        if (!isOnThisServer)
+        serverHasAnyLocalRegistry |= serverHasNodeRegistry;
+        if (!serverHasNodeRegistry)
             node.database.clear();
     }
-    if (!hasLocalRegistryOnServer)
-        filtered.databases.local = {.isEmbedded = true};
-    filtered.connections = {connection};
-    return filtered;
+    if (!serverHasAnyLocalRegistry)
+        filteredCopy.databases.local = {.isEmbedded = true};
+    filteredCopy.connections = {connection};
+    return filteredCopy;
 }
 
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection)
@@ -212,8 +212,8 @@ QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connecti
                : u"connections.%1.password"_s.arg(connection.name);
 }
 
-std::optional<QString> passwordOf(const ClusterPlan &plan, const Secrets &secrets,
-                                  const DatabaseConnection &connection)
+std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Secrets &secrets,
+                                              const DatabaseConnection &connection)
 {
     QString name = passwordName(plan, connection);
     if (!secrets.contains(name) && sharesLoginWithFirstConnection(plan, connection))
@@ -224,42 +224,43 @@ std::optional<QString> passwordOf(const ClusterPlan &plan, const Secrets &secret
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection)
 {
-    Secrets filtered = secrets;
-    filtered.remove(kDatabasePasswordName);
-    if (const std::optional<QString> password = passwordOf(plan, secrets, connection))
-        filtered.insert(kDatabasePasswordName, *password);
-    return filtered;
+    Secrets filteredCopy = secrets;
+    filteredCopy.remove(kDatabasePasswordName);
+    if (const std::optional<QString> password = findConnectionPassword(plan, secrets, connection))
+        filteredCopy.insert(kDatabasePasswordName, *password);
+    return filteredCopy;
 }
 
 QStringList databasePasswordNames(const ClusterPlan &plan)
 {
     QStringList names{kDatabasePasswordName};
     for (const DatabaseConnection &connection : plan.connections) {
-        const bool hasServer = !connection.host.isEmpty() || !connection.url.isEmpty();
-        if (hasServer && !sharesLoginWithFirstConnection(plan, connection))
+        const bool hasHostOrUrl = !connection.host.isEmpty() || !connection.url.isEmpty();
+        if (hasHostOrUrl && !sharesLoginWithFirstConnection(plan, connection))
             names.append(passwordName(plan, connection));
     }
     return names;
 }
 
-QString passwordKey(const QString &passwordName)
+QString planKeyForPassword(const QString &passwordName)
 {
-    return passwordName == kDatabasePasswordName ? connectionKey("password"_L1)
+    return passwordName == kDatabasePasswordName ? connectionPlanKey("password"_L1)
                                                  : QString(passwordName).replace(u'.', u'/');
 }
 
-QString databasePasswordName(const QString &purpose)
+QString databasePasswordName(const QString &databaseKey)
 {
-    return u"databases.%1.password"_s.arg(purpose);
+    return u"databases.%1.password"_s.arg(databaseKey);
 }
 
-QStringList extraUserPasswordNames(const ClusterPlan &plan)
+QStringList perDatabasePasswordNames(const ClusterPlan &plan)
 {
     QStringList names;
-    for (const SharedDatabase &shared : kSharedDatabases) {
-        const Database &database = plan.databases.*shared.member;
-        if (shared.isNeededBy(plan) && userOf(plan, database) != plan.connectionOf(database).user)
-            names.append(databasePasswordName(shared.key));
+    for (const SharedDatabase &sharedDatabase : kSharedDatabases) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        if (sharedDatabase.isNeededBy(plan) &&
+            databaseUserOf(plan, database) != plan.connectionOf(database).user)
+            names.append(databasePasswordName(sharedDatabase.key));
     }
     return names;
 }
@@ -270,7 +271,7 @@ QString databaseNameOf(const ClusterPlan &plan, const Database &database)
     return database.name.isEmpty() && isNamedAfterUser ? database.user : database.name;
 }
 
-QString userOf(const ClusterPlan &plan, const Database &database)
+QString databaseUserOf(const ClusterPlan &plan, const Database &database)
 {
     const DatabaseConnection &connection = plan.connectionOf(database);
     if (!database.user.isEmpty())
@@ -279,9 +280,9 @@ QString userOf(const ClusterPlan &plan, const Database &database)
                                                                            : connection.user;
 }
 
-QString userOf(const ClusterPlan &plan, const NodePlan &node)
+QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node)
 {
-    return userOf(plan, localRegistryDatabase(plan, node));
+    return databaseUserOf(plan, localRegistryDatabase(plan, node));
 }
 
 QString defaultConfigPath(const QString &product)
@@ -292,27 +293,28 @@ QString defaultConfigPath(const QString &product)
 QStringList sharedDatabaseNames(const ClusterPlan &plan)
 {
     QStringList names;
-    for (const SharedDatabase &shared : kSharedDatabases)
-        names.append((plan.databases.*shared.member).name);
+    for (const SharedDatabase &sharedDatabase : kSharedDatabases)
+        names.append((plan.databases.*sharedDatabase.member).name);
     return names;
 }
 
 QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
 {
-    constexpr qsizetype kMaxLength = 60; // This limit leaves room for a numeric suffix.
+    constexpr qsizetype kMaxBaseNameLength = 60; // This limit leaves room for a numeric suffix.
     static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9_]"_s);
     const QString id = plan.nodes[nodeIndex].id;
     const QString nodeName =
         id.trimmed().isEmpty() ? u"node"_s + QString::number(nodeIndex + 1) : id;
-    const QString base = (u"das"_s + QString(nodeName).remove(invalidCharacters)).left(kMaxLength);
-    QStringList usedNames = sharedDatabaseNames(plan);
+    const QString baseName =
+        (u"das"_s + QString(nodeName).remove(invalidCharacters)).left(kMaxBaseNameLength);
+    QStringList takenDatabaseNames = sharedDatabaseNames(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         if (i != nodeIndex)
-            usedNames.append(plan.nodes[i].database);
+            takenDatabaseNames.append(plan.nodes[i].database);
     }
-    QString name = base;
-    for (int number = 2; usedNames.contains(name); ++number)
-        name = base + u'_' + QString::number(number);
+    QString name = baseName;
+    for (int number = 2; takenDatabaseNames.contains(name); ++number)
+        name = baseName + u'_' + QString::number(number);
     return name;
 }
 

@@ -11,31 +11,33 @@ namespace {
 
 /// A database that overrides its connection with its own JDBC URL.
 struct DatabaseWithUrl {
-    QString purpose;
+    QString databaseKey;
     Database database;
 };
 
 /// A plan with an added connection for each server that appears only in a JDBC URL.
-struct ExpandedPlan {
+struct PlanWithUrlConnections {
     ClusterPlan plan;
     /// For each added connection, the first database whose URL refers to that server.
-    QList<DatabaseWithUrl> originDatabases;
+    QList<DatabaseWithUrl> databasesOfAddedConnections;
 
-    /// Returns the name of the connection to the server in `url`. If the plan has none, adds one
-    /// that is based on `baseConnection` and called `name`, with a suffix if that name is taken.
+    /// Returns the name of the plan's connection to the database server in `url`.
+    ///
+    /// If there is no such connection, adds one with the user and driver of `baseConnection`. The
+    /// new connection is called `name`, with "-url" appended if that name is taken.
     QString findOrAddConnection(const QString &url, QString name,
-                                const DatabaseWithUrl &urlDatabase,
+                                const DatabaseWithUrl &databaseWithUrl,
                                 const DatabaseConnection &baseConnection)
     {
         DatabaseConnection server = connectionForUrl(url, baseConnection);
-        const auto existing =
+        const auto existingConnection =
             std::ranges::find_if(plan.connections, [&server](const auto &candidate) {
                 return isSameServer(candidate, server);
             });
-        if (existing != plan.connections.end())
-            return existing->name;
-        // If the base connection names no server yet, reuse it for this server instead of adding
-        // another connection.
+        if (existingConnection != plan.connections.end())
+            return existingConnection->name;
+        // If `baseConnection` has neither a host nor a URL yet, fill it in with this server instead
+        // of adding another connection.
         const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
@@ -45,7 +47,7 @@ struct ExpandedPlan {
             name += "-url"_L1;
         server.name = name;
         plan.connections.append(server);
-        originDatabases.append(urlDatabase);
+        databasesOfAddedConnections.append(databaseWithUrl);
         return name;
     }
 };
@@ -59,52 +61,54 @@ QString databaseNameInUrl(const QString &url, const QString &fallback)
     return name.isEmpty() ? fallback : name;
 }
 
-ExpandedPlan expandUrlServers(const ClusterPlan &plan)
+PlanWithUrlConnections addConnectionsForUrls(const ClusterPlan &plan)
 {
-    ExpandedPlan expanded{plan, {}};
-    for (DatabaseConnection &connection : expanded.plan.connections) {
+    PlanWithUrlConnections extendedPlan{plan, {}};
+    for (DatabaseConnection &connection : extendedPlan.plan.connections) {
         if (!connection.url.isEmpty())
             connection = connectionForUrl(connection.url, connection);
     }
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &original = plan.databases.*shared.member;
-        if (original.url.isEmpty() || !shared.isNeededBy(plan))
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &originalDatabase = plan.databases.*sharedDatabase.member;
+        if (originalDatabase.url.isEmpty() || !sharedDatabase.isNeededBy(plan))
             continue;
-        const QString url = jdbcUrl(plan, original);
-        Database &database = expanded.plan.databases.*shared.member;
-        database.user = userOf(plan, original);
-        database.connection = expanded.findOrAddConnection(url, shared.key, {shared.key, original},
-                                                           plan.connectionOf(original));
-        database.name = databaseNameInUrl(url, original.name);
+        const QString url = jdbcUrl(plan, originalDatabase);
+        Database &database = extendedPlan.plan.databases.*sharedDatabase.member;
+        database.user = databaseUserOf(plan, originalDatabase);
+        database.connection = extendedPlan.findOrAddConnection(
+            url, sharedDatabase.key, {sharedDatabase.key, originalDatabase},
+            plan.connectionOf(originalDatabase));
+        database.name = databaseNameInUrl(url, originalDatabase.name);
         database.url.clear();
     }
     const Database &local = plan.databases.local;
-    expanded.plan.databases.local.url.clear();
+    extendedPlan.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
         if (node.databaseUrl.isEmpty() && local.url.isEmpty())
             continue;
         const QString url = jdbcUrl(plan, node);
-        expanded.findOrAddConnection(url, u"local-"_s + node.id,
-                                     {u"local"_s, localRegistryDatabase(plan, node)},
-                                     plan.connectionOf(local));
-        expanded.plan.nodes[i].databaseUrl = url;
-        expanded.plan.nodes[i].database = databaseNameInUrl(url, node.database);
+        extendedPlan.findOrAddConnection(url, u"local-"_s + node.id,
+                                         {u"local"_s, localRegistryDatabase(plan, node)},
+                                         plan.connectionOf(local));
+        extendedPlan.plan.nodes[i].databaseUrl = url;
+        extendedPlan.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
-    return expanded;
+    return extendedPlan;
 }
 
 /// Sets the credentials for a database server that has no connection in the plan. They are taken
-/// from `urlDatabase`, the database whose JDBC URL names that server.
-void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &urlDatabase,
+/// from `databaseWithUrl`, the database whose JDBC URL names that server.
+void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databaseWithUrl,
                           DatabaseServer &server)
 {
-    const DatabaseConnection &baseConnection = plan.connectionOf(urlDatabase.database);
-    const QString user = server.plan.connection().user = userOf(plan, urlDatabase.database);
+    const DatabaseConnection &baseConnection = plan.connectionOf(databaseWithUrl.database);
+    const QString user = server.plan.connection().user =
+        databaseUserOf(plan, databaseWithUrl.database);
     server.secrets = secretsForConnection(plan, server.secrets, baseConnection);
-    if (const QString ownPasswordName = databasePasswordName(urlDatabase.purpose);
-        server.secrets.contains(ownPasswordName))
-        server.secrets.insert(kDatabasePasswordName, server.secrets.value(ownPasswordName));
+    if (const QString perDatabasePasswordName = databasePasswordName(databaseWithUrl.databaseKey);
+        server.secrets.contains(perDatabasePasswordName))
+        server.secrets.insert(kDatabasePasswordName, server.secrets.value(perDatabasePasswordName));
     else if (user != baseConnection.user)
         server.secrets.remove(kDatabasePasswordName);
 }
@@ -113,38 +117,39 @@ void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &urlDat
 
 ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 {
-    return expandUrlServers(plan).plan;
+    return addConnectionsForUrls(plan).plan;
 }
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [expanded, originDatabases] = expandUrlServers(plan);
+    auto [extendedPlan, databasesOfAddedConnections] = addConnectionsForUrls(plan);
     // Restore the original JDBC URLs, because those are the URLs that the nodes connect to.
-    for (const SharedDatabase &shared : sharedDatabases())
-        (expanded.databases.*shared.member).url = (plan.databases.*shared.member).url;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases())
+        (extendedPlan.databases.*sharedDatabase.member).url =
+            (plan.databases.*sharedDatabase.member).url;
     QList<DatabaseServer> servers;
-    for (qsizetype i = 0; i < expanded.connections.size(); ++i) {
-        DatabaseConnection connection = expanded.connections.at(i);
+    for (qsizetype i = 0; i < extendedPlan.connections.size(); ++i) {
+        DatabaseConnection connection = extendedPlan.connections.at(i);
         if (const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url))
             connection.urlOptions = parts->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({planForConnection(expanded, connection), secrets});
+        servers.append({planForConnection(extendedPlan, connection), secrets});
         if (i < plan.connections.size())
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
-            assignUrlCredentials(plan, originDatabases[i - plan.connections.size()],
+            assignUrlCredentials(plan, databasesOfAddedConnections[i - plan.connections.size()],
                                  servers.last());
     }
     return servers;
 }
 
-QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
+QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     QString scheme;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = plan.databases.*shared.member;
-        if (!shared.isNeededBy(plan) || plan.connectionOf(database).name != connection.name)
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        if (!sharedDatabase.isNeededBy(plan) || plan.connectionOf(database).name != connection.name)
             continue;
         scheme = jdbcUrl(plan, database).section(u':', 0, 1);
         if (scheme != "jdbc:db2"_L1 && scheme != "jdbc:h2"_L1)
@@ -155,13 +160,13 @@ QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &con
 
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    const QString scheme = unsupportedScheme(plan, connection);
+    const QString scheme = unsupportedJdbcScheme(plan, connection);
     return scheme.isEmpty() ? QString(connection.type->title) : scheme.section(u':', 1).toUpper();
 }
 
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    return unsupportedScheme(plan, connection).isEmpty()
+    return unsupportedJdbcScheme(plan, connection).isEmpty()
                ? QString(connection.type->driverName)
                : serverTitle(plan, connection) + " JDBC"_L1;
 }
@@ -176,7 +181,7 @@ QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
     QList<DatabaseConnection> connections;
     for (const DatabaseConnection &connection : plan.connections) {
         if (seenServerTypes.contains(connection.type->name) ||
-            !unsupportedScheme(plan, connection).isEmpty())
+            !unsupportedJdbcScheme(plan, connection).isEmpty())
             continue;
         seenServerTypes.append(connection.type->name);
         connections.append(connection);

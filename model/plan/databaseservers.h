@@ -11,24 +11,25 @@ namespace das {
 /// Use the result to describe the servers to users, not to generate configuration files.
 ClusterPlan withConnectionsForUrls(const ClusterPlan &plan);
 
-/// One database server, described by a copy of the plan that is reduced to this server's connection
-/// and databases, and by the passwords to sign in with.
+/// Everything needed to connect to one database server: a copy of the plan that contains only this
+/// server's connection and databases, and the passwords for signing in.
 struct DatabaseServer {
     ClusterPlan plan;
     Secrets secrets;
 };
 
-/// Returns every database server that the plan refers to in a connection or a JDBC URL. To avoid
-/// leaking passwords, a server named only in a URL gets just the password that the nodes would
-/// send.
+/// Returns every database server that the plan refers to in a connection or a JDBC URL.
+///
+/// If a server appears only in a database's JDBC URL, its sign-in password is that of the
+/// database's user. This prevents another user's password from being sent to that server.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
 /// Detects database types that the WSO2 products support but DAS Setup does not. Returns "jdbc:db2"
 /// or "jdbc:h2" if all cluster-wide databases of the connection have such URLs, or an empty string.
-QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
+QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or
-/// "H2" if the connection has an unsupportedScheme().
+/// "H2" if the connection has an unsupportedJdbcScheme().
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's JDBC driver, such as

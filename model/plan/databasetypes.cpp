@@ -36,22 +36,23 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString schema = database.isEmpty() ? QString() : postgreSqlSchemaOf(connection);
-    const QString searchPathPrefix =
+    const QString searchPathAssignment =
         schema.isEmpty() ? QString() : u"PGOPTIONS='-c search_path=%1' "_s.arg(schema);
-    return searchPathPrefix +
+    return searchPathAssignment +
            u"psql -h %1 -p %2 -U %3 -d %4 -v ON_ERROR_STOP=1 -f %5\n"_s.arg(
                shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
                shellQuoted(database.isEmpty() ? u"postgres"_s : database), script);
 }
 
-/// Returns an SQL*Plus command. The Oracle scripts end their statements with a slash, which
-/// requires this client.
+/// Returns the shell command that runs `script` with Oracle's SQL*Plus client. WSO2's Oracle
+/// scripts need SQL*Plus because they end their statements with a slash.
 QString oracleClientCommand(const DatabaseConnection &connection, const QString &user,
                             const QString &script, bool /*allowsZeroDates*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
-    // SQL*Plus accepts the same targets as the JDBC driver: a tnsnames.ora alias or a descriptor.
+    // Without a service name or SID, connect to the part of the JDBC URL after "@". SQL*Plus
+    // accepts the same tnsnames.ora aliases and connect descriptors as the JDBC driver.
     const QString connectTarget =
         service.isEmpty() && !connection.url.isEmpty()
             ? connection.url.section(u'@', 1)
@@ -107,8 +108,8 @@ QString postgreSqlCreationSql(const DatabaseConnection &connection, const QStrin
 QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
                           bool /*isLatin1*/)
 {
-    static const QRegularExpression unquotedIdentifier(u"\\A[A-Za-z][A-Za-z0-9_$#]*\\z"_s);
-    const QString name = unquotedIdentifier.match(user).hasMatch()
+    static const QRegularExpression plainIdentifierPattern(u"\\A[A-Za-z][A-Za-z0-9_$#]*\\z"_s);
+    const QString name = plainIdentifierPattern.match(user).hasMatch()
                              ? user
                              : quotedIdentifier(*connection.type, user.toUpper());
     return u"ACCEPT das_password CHAR PROMPT 'Password of %1: ' HIDE\n"
@@ -277,7 +278,8 @@ const DatabaseType *databaseTypeOfJar(const QString &name)
     const QString normalizedName = name.toLower().replace("sqljdbc"_L1, "mssql-jdbc"_L1);
     const auto *found =
         std::ranges::find_if(kDatabaseTypes, [&normalizedName](const DatabaseType &type) {
-            return normalizedName.startsWith(type.jarPrefix) && normalizedName.endsWith(".jar"_L1);
+            return normalizedName.startsWith(type.driverJarPrefix) &&
+                   normalizedName.endsWith(".jar"_L1);
         });
     return found == kDatabaseTypes.end() ? nullptr : found;
 }
@@ -287,7 +289,7 @@ bool isMySql(const DatabaseType &type)
     return type.name == defaultDatabaseType().name;
 }
 
-void changeType(DatabaseConnection &connection, const DatabaseType &type)
+void changeServerType(DatabaseConnection &connection, const DatabaseType &type)
 {
     connection.type = &type;
     connection.port = type.port;

@@ -34,7 +34,7 @@ struct DatabaseUrl {
     QString instance; ///< The name of the SQL Server instance.
     QString schema;   ///< The PostgreSQL schema from the currentSchema parameter.
     QString user;
-    bool hadPassword = false; ///< True if the URL contained the database user's password.
+    bool urlContainedPassword = false; ///< True if the URL contained the database user's password.
 
     bool operator==(const DatabaseUrl &) const = default;
 };
@@ -46,7 +46,7 @@ struct DatabaseHost {
 };
 /// Changes the server type of `connection`. Resets its port, URL parameters and driver class to the
 /// defaults of `type`, and clears its driver jar and JDBC URL.
-void changeType(DatabaseConnection &connection, const DatabaseType &type);
+void changeServerType(DatabaseConnection &connection, const DatabaseType &type);
 /// Returns the connection's host, or the hosts in its JDBC URL if the host is not set. Returns an
 /// empty string if the URL contains no host, as with an alias from Oracle's tnsnames.ora.
 QString effectiveHost(const DatabaseConnection &connection);
@@ -59,18 +59,18 @@ struct StrictModeWorkaround {
     /// The path of the SQL script for strict servers. Not every product pack contains it.
     QLatin1StringView script;
     /// The untranslated name of the server versions that reject zero dates.
-    const char *strictVersions;
+    const char *strictServerVersions;
     /// The untranslated name of the server versions that accept zero dates.
-    const char *lenientVersions;
+    const char *lenientServerVersions;
     /// A comment for generated SQL that explains which table script suits which server version. The
     /// placeholders {newer} and {older} are replaced with the two scripts.
-    QLatin1StringView twoScriptsNote;
+    QLatin1StringView scriptChoiceComment;
     /// A comment for generated SQL if the product pack has only the older table script. It explains
     /// that the script, inserted at {older}, must run with strict mode turned off.
-    QLatin1StringView singleScriptNote;
+    QLatin1StringView disableStrictModeComment;
     /// A shell snippet that selects a command by server version. The arguments are %1 host, %2
     /// port, %3 user, %4 the command for older servers and %5 the command for newer servers.
-    QLatin1StringView versionSwitchScript;
+    QLatin1StringView shellSwitchByServerVersion;
 };
 
 /// Describes where to download a jar that the product packs do not include.
@@ -81,8 +81,7 @@ struct JarSource {
     QLatin1StringView artifact;
     /// The SHA-256 checksum of the Maven artifact, in hexadecimal.
     QLatin1StringView sha256;
-    /// The URL of the vendor's download page. If it is empty, users without access to Maven must
-    /// download an alternative jar.
+    /// The URL of the vendor's download page for the jar. Empty if the vendor has no such page.
     QLatin1StringView page;
 };
 
@@ -105,11 +104,11 @@ struct DatabaseType {
     /// The vendor's name for the JDBC driver, such as "MySQL Connector/J".
     QLatin1StringView driverName;
     /// The prefix of the file name of the driver jar, such as "mysql-connector".
-    QLatin1StringView jarPrefix;
+    QLatin1StringView driverJarPrefix;
     /// The recommended driver version, which works with all supported products.
     JarSource download;
-    /// An optional sentence for the README of a node bundle on which driver version to choose.
-    QLatin1StringView driverAdvice;
+    /// Optional advice on which JDBC driver version to install, for the README of a node bundle.
+    QLatin1StringView driverVersionAdvice;
     /// The Java class of the driver: first for older driver versions, then for newer ones.
     std::array<QLatin1StringView, 2> driverClasses;
     /// The URL parameters that a new connection starts with.
@@ -127,14 +126,14 @@ struct DatabaseType {
     QLatin1StringView passwordVariable;
     /// The SQL comment above the statements that create the databases. The placeholder {user} is
     /// replaced with the database user of the nodes.
-    QLatin1StringView creationNote;
+    QLatin1StringView creationSqlComment;
     /// Builds the JDBC URL of `database` from the host, port and URL parameters of `connection`.
     QString (*buildUrl)(const DatabaseConnection &connection, const QString &database);
     /// Parses a JDBC URL of this server type. Returns std::nullopt if its form is not supported.
     std::optional<DatabaseUrl> (*readUrl)(const QString &url);
-    /// Returns the shell command that runs the SQL file `script` with the server's own client. An
-    /// empty `database` selects the administrative default; `allowsZeroDates`
-    /// turns off strict mode.
+    /// Returns the shell command that runs the SQL file `script` with the server's command-line
+    /// client, such as psql. If `database` is empty, the client uses its default database.
+    /// `allowsZeroDates` turns off MySQL's strict mode.
     QString (*clientCommand)(const DatabaseConnection &connection, const QString &database,
                              const QString &script, bool allowsZeroDates);
     /// Returns the SQL statements that create `database`. If `isLatin1` is true, MySQL uses the

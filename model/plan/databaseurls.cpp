@@ -22,18 +22,19 @@ QString formatHostList(const DatabaseConnection &connection)
 /// Stores the URL parameters in `parts`. The user is stored separately, and passwords are dropped.
 void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &parts)
 {
-    static const QRegularExpression userParameter(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
+    static const QRegularExpression userParameterPattern(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
     static const QRegularExpression password(u"(?i)\\A\\s*password\\s*="_s);
-    QStringList otherParameters;
+    QStringList nonCredentialParameters;
     for (const QString &option : options.split(separator, Qt::SkipEmptyParts)) {
-        if (const QRegularExpressionMatch match = userParameter.match(option); match.hasMatch())
+        if (const QRegularExpressionMatch match = userParameterPattern.match(option);
+            match.hasMatch())
             parts.user = QUrl::fromPercentEncoding(match.captured(1).trimmed().toUtf8());
         else if (isPasswordOption(option))
-            parts.hadPassword |= password.match(option).hasMatch();
+            parts.urlContainedPassword |= password.match(option).hasMatch();
         else
-            otherParameters.append(option);
+            nonCredentialParameters.append(option);
     }
-    parts.options = otherParameters.join(separator);
+    parts.options = nonCredentialParameters.join(separator);
 }
 
 /// Extracts the hosts from a JDBC URL of any form as a comma-separated list of
@@ -42,13 +43,13 @@ QString hostsOfUrl(const QString &url)
 {
     static const QRegularExpression address(
         uR"((?i)\(\s*host\s*=\s*([^)\s]+)\s*\)\s*\(\s*port\s*=\s*([0-9]+))"_s);
-    static const QRegularExpression authority(uR"(//(?:[^/@]*@)?([^/?;\\()@]+))"_s);
+    static const QRegularExpression urlAuthorityPattern(uR"(//(?:[^/@]*@)?([^/?;\\()@]+))"_s);
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
     if (!parts) {
         QStringList hosts;
         for (const QRegularExpressionMatch &match : address.globalMatch(url))
             hosts.append(match.captured(1) + u':' + match.captured(2));
-        return hosts.isEmpty() ? authority.match(url).captured(1) : hosts.join(u',');
+        return hosts.isEmpty() ? urlAuthorityPattern.match(url).captured(1) : hosts.join(u',');
     }
     QStringList hosts = parts->host.split(u',');
     for (QString &host : hosts)
@@ -131,13 +132,13 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
 {
     static const QRegularExpression urlPattern(
         uR"(\Ajdbc:sqlserver://([^:;\\\s]+)(?:\\([^:;]+))?(?::([0-9]+))?;((?:[^{}]|\{database\})+)\z)"_s);
-    static const QRegularExpression serverParameter(
+    static const QRegularExpression serverParameterPattern(
         u"(?i)\\A\\s*(?:server(?:name)?|port(?:number)?|instancename)\\s*="_s);
-    static const QRegularExpression databaseParameter(
+    static const QRegularExpression databaseParameterPattern(
         u"(?i)\\A\\s*database(?:name)?\\s*=(.+)\\z"_s);
     const QRegularExpressionMatch match = urlPattern.match(url);
     QStringList options = match.captured(4).split(u';', Qt::SkipEmptyParts);
-    if (!match.hasMatch() || options.indexOf(serverParameter) >= 0)
+    if (!match.hasMatch() || options.indexOf(serverParameterPattern) >= 0)
         return std::nullopt;
     DatabaseUrl parts;
     parts.type = databaseTypeOf(url);
@@ -148,11 +149,12 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
         parts.instance = match.captured(2);
     }
     for (const QString &option : std::as_const(options)) {
-        if (const QRegularExpressionMatch name = databaseParameter.match(option); name.hasMatch())
+        if (const QRegularExpressionMatch name = databaseParameterPattern.match(option);
+            name.hasMatch())
             parts.database = name.captured(1).trimmed();
     }
     options.removeIf(
-        [](const QString &option) { return databaseParameter.match(option).hasMatch(); });
+        [](const QString &option) { return databaseParameterPattern.match(option).hasMatch(); });
     parseUrlParameters(options.join(u';'), u';', parts);
     return parts.database.isEmpty() ? std::nullopt : std::optional(parts);
 }
@@ -244,22 +246,22 @@ QString effectiveUser(const QString &url, const QString &user)
 QString driverClassOf(const DatabaseConnection &connection, const QString &url)
 {
     const DatabaseType *type = databaseTypeOf(url);
-    const bool isOtherServerType = type != nullptr && type != connection.type;
-    if (connection.driverClass.isEmpty() || isOtherServerType)
-        return (isOtherServerType ? type : connection.type)->driverClasses.front();
+    const bool urlTypeDiffersFromConnection = type != nullptr && type != connection.type;
+    if (connection.driverClass.isEmpty() || urlTypeDiffersFromConnection)
+        return (urlTypeDiffersFromConnection ? type : connection.type)->driverClasses.front();
     return connection.driverClass;
 }
 
 std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 {
-    static const QRegularExpression databaseInPath(uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
+    static const QRegularExpression databaseInPathPattern(uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
     static const QRegularExpression parameterPattern(u"(?i);\\s*database(?:name)?\\s*=([^;{}]+)"_s);
     const DatabaseType *type = databaseTypeOf(url);
     if (type == nullptr)
         return std::nullopt;
     if (type->usesUserAsDatabase)
         return UrlTemplate{url, {}};
-    QRegularExpressionMatch match = databaseInPath.match(url);
+    QRegularExpressionMatch match = databaseInPathPattern.match(url);
     for (const QRegularExpressionMatch &last : parameterPattern.globalMatch(url))
         match = last;
     if (!match.hasMatch())
@@ -276,10 +278,12 @@ QString withoutUrlPassword(const QString &url)
         u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression trailingSeparator(u"[?&;]\\z"_s);
-    const QString withoutUserPassword = QString(url).replace(password, u"\\1@"_s);
-    return parameterPattern.match(withoutUserPassword).hasMatch()
-               ? QString(withoutUserPassword).remove(parameterPattern).remove(trailingSeparator)
-               : withoutUserPassword;
+    const QString urlWithoutUserInfoPassword = QString(url).replace(password, u"\\1@"_s);
+    return parameterPattern.match(urlWithoutUserInfoPassword).hasMatch()
+               ? QString(urlWithoutUserInfoPassword)
+                     .remove(parameterPattern)
+                     .remove(trailingSeparator)
+               : urlWithoutUserInfoPassword;
 }
 
 QString withKeystorePasswords(QString url, const QString &previousUrl)
@@ -297,12 +301,12 @@ QString withKeystorePasswords(QString url, const QString &previousUrl)
 
 bool isEmbeddedUrl(const QString &url)
 {
-    // Matches H2 URLs that several nodes can open: a TCP or SSL URL, or AUTO_SERVER with an
-    // absolute path. WSO2's default URLs also set AUTO_SERVER, but their files are private to one
-    // node.
-    static const QRegularExpression sharedH2Url(
+    // Matches the H2 URLs that several nodes can share: a TCP or SSL URL, or AUTO_SERVER with an
+    // absolute path. AUTO_SERVER alone is not enough, because WSO2's default URLs use it with a
+    // relative path to each node's private file.
+    static const QRegularExpression multiNodeH2UrlPattern(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
-    return url.startsWith("jdbc:h2:"_L1) && !sharedH2Url.match(url).hasMatch();
+    return url.startsWith("jdbc:h2:"_L1) && !multiNodeH2UrlPattern.match(url).hasMatch();
 }
 
 bool isPasswordOption(const QString &option)

@@ -6,20 +6,20 @@ namespace das {
 
 // These functions build and parse the JDBC URLs of each server type for the databaseTypes() table.
 
-/// Builds a MySQL or PostgreSQL URL: SCHEME//HOST:PORT,HOST:PORT/DATABASE?KEY=VALUE&KEY=VALUE.
+/// Builds a MySQL or PostgreSQL URL, such as "jdbc:mysql://db1:3306,db2:3306/regdb?useSSL=false".
 QString buildStandardUrl(const DatabaseConnection &connection, const QString &database);
 /// Parses a URL in the form of buildStandardUrl(). Returns std::nullopt for any other form.
 std::optional<DatabaseUrl> readStandardUrl(const QString &url);
 /// Parses a URL like readStandardUrl(), and moves the
 /// currentSchema parameter to DatabaseUrl::schema.
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url);
-/// Builds an Oracle thin URL that ends in HOST:PORT/SERVICE, or in HOST:PORT:SID if the connection
-/// has no service name.
+/// Builds an Oracle URL such as "jdbc:oracle:thin:@db1:1521/service". If the connection has no
+/// service name, the URL ends in ":" and the SID instead.
 QString buildOracleUrl(const DatabaseConnection &connection, const QString &user);
 /// Parses a URL in the form of buildOracleUrl(). Returns std::nullopt for any other form.
 std::optional<DatabaseUrl> readOracleUrl(const QString &url);
-/// Builds a SQL Server URL that ends in HOST:PORT;databaseName=DATABASE;KEY=VALUE. A named instance
-/// replaces the port.
+/// Builds a SQL Server URL such as "jdbc:sqlserver://db1:1433;databaseName=regdb". If the
+/// connection has an instance name, that name replaces the port.
 QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &database);
 /// Parses a URL in the form of buildSqlServerUrl(). Returns std::nullopt for any other form, and if
 /// the URL has no database name.

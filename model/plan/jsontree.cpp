@@ -17,14 +17,14 @@ namespace das {
 namespace {
 
 /// The maximum nesting depth of a JSON document. A valid plan is only five levels deep.
-constexpr std::size_t kMaxDepth = 64;
+constexpr std::size_t kMaxNestingDepth = 64;
 
 /// Builds a JsonNode tree from RapidJSON's SAX events.
 /// A handler stops the parser by returning false.
-class TreeBuilder {
+class JsonTreeBuilder {
 public:
-    TreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)
-        : m_bytes(bytes),
+    JsonTreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)
+        : m_jsonBytes(bytes),
           m_stream(stream)
     {
     }
@@ -34,12 +34,12 @@ public:
     QString errorMessage() const { return m_errorMessage; }
 
     // RapidJSON's Handler concept dictates the names of the following functions.
-    bool Null() { return add(JsonNode::withKind(JsonNode::Kind::Null)); }
+    bool Null() { return addLeafNode(JsonNode::withKind(JsonNode::Kind::Null)); }
     bool Bool(bool boolean)
     {
         JsonNode node = JsonNode::withKind(JsonNode::Kind::Bool);
         node.boolean = boolean;
-        return add(std::move(node));
+        return addLeafNode(std::move(node));
     }
     // The typed number handlers are unused. Numbers arrive as text in RawNumber(), because the
     // full-precision number conversion of RapidJSON 1.1.0 is not memory-safe.
@@ -55,11 +55,11 @@ public:
         bool isInteger = false;
         node.integer = number.toLongLong(&isInteger);
         if (isInteger)
-            return add(std::move(node));
+            return addLeafNode(std::move(node));
         node = JsonNode::withKind(JsonNode::Kind::Real);
         node.real = number.toDouble();
         if (std::isfinite(node.real))
-            return add(std::move(node));
+            return addLeafNode(std::move(node));
         m_errorMessage = Text::tr("Number too big");
         return false;
     }
@@ -67,7 +67,7 @@ public:
     {
         JsonNode node = JsonNode::withKind(JsonNode::Kind::Text);
         node.text = QString::fromUtf8(text, length);
-        return add(std::move(node));
+        return addLeafNode(std::move(node));
     }
     bool StartObject() { return openContainer(JsonNode::Kind::Object); }
     bool Key(const char *text, rapidjson::SizeType length, bool)
@@ -85,10 +85,11 @@ private:
     /// JSON token never spans lines.
     int currentLine()
     {
-        const qsizetype end = std::min(qsizetype(m_stream.Tell()), m_bytes.size());
-        m_line += int(std::count(m_bytes.begin() + m_scannedBytes, m_bytes.begin() + end, '\n'));
-        m_scannedBytes = end;
-        return m_line;
+        const qsizetype end = std::min(qsizetype(m_stream.Tell()), m_jsonBytes.size());
+        m_currentLine += int(
+            std::count(m_jsonBytes.begin() + m_scannedByteCount, m_jsonBytes.begin() + end, '\n'));
+        m_scannedByteCount = end;
+        return m_currentLine;
     }
 
     JsonNode *insertNode(JsonNode node)
@@ -105,7 +106,7 @@ private:
         return &parent->members.back().value;
     }
 
-    bool add(JsonNode node)
+    bool addLeafNode(JsonNode node)
     {
         insertNode(std::move(node));
         return true;
@@ -113,7 +114,7 @@ private:
 
     bool openContainer(JsonNode::Kind kind)
     {
-        if (m_openContainers.size() == kMaxDepth) {
+        if (m_openContainers.size() == kMaxNestingDepth) {
             m_errorMessage = Text::tr("nested too deeply");
             return false;
         }
@@ -127,9 +128,9 @@ private:
         return true;
     }
 
-    QByteArrayView m_bytes;
-    qsizetype m_scannedBytes = 0; ///< The number of bytes already scanned for line breaks.
-    int m_line = 1;
+    QByteArrayView m_jsonBytes;
+    qsizetype m_scannedByteCount = 0; ///< The number of bytes already scanned for line breaks.
+    int m_currentLine = 1;
     const rapidjson::MemoryStream &m_stream;
     JsonNode m_root;
     /// The stack of JSON arrays and objects that are still being parsed. The pointers stay valid,
@@ -193,19 +194,21 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
     if (bytes.startsWith("\xEF\xBB\xBF"))
         bytes = bytes.sliced(3);
     const auto syntaxError = [bytes, &file](const QString &reason, std::size_t offset) {
-        const QByteArrayView before = bytes.first(std::min(qsizetype(offset), bytes.size()));
-        return fail(Text::tr("not valid JSON: %1").arg(reason), file, int(before.count('\n')) + 1);
+        const QByteArrayView bytesBeforeError =
+            bytes.first(std::min(qsizetype(offset), bytes.size()));
+        return fail(Text::tr("not valid JSON: %1").arg(reason), file,
+                    int(bytesBeforeError.count('\n')) + 1);
     };
     // RapidJSON treats a NUL byte as the end of the input and would ignore the rest of the file.
     if (const qsizetype nulOffset = bytes.indexOf('\0'); nulOffset >= 0)
         return syntaxError(Text::tr("it contains a NUL byte"), std::size_t(nulOffset));
 
     rapidjson::MemoryStream stream(bytes.data(), std::size_t(bytes.size()));
-    TreeBuilder builder(bytes, stream);
+    JsonTreeBuilder builder(bytes, stream);
     rapidjson::Reader reader;
-    constexpr unsigned kFlags =
+    constexpr unsigned kParseFlags =
         rapidjson::kParseValidateEncodingFlag | rapidjson::kParseNumbersAsStringsFlag;
-    const rapidjson::ParseResult result = reader.Parse<kFlags>(stream, builder);
+    const rapidjson::ParseResult result = reader.Parse<kParseFlags>(stream, builder);
     if (result.IsError()) {
         const QString reason = builder.errorMessage().isEmpty()
                                    ? QString::fromUtf8(rapidjson::GetParseError_En(result.Code()))

@@ -14,8 +14,8 @@ namespace das {
 
 namespace {
 
-/// Writes a plan as JSON, as a visitor for visitPart(). It keeps the keys in call order, whereas
-/// QJsonDocument would sort them.
+/// Writes a plan as JSON, as a visitor for visitPlanSection(). It keeps the keys in call order,
+/// whereas QJsonDocument would sort them.
 class PlanWriter {
 public:
     PlanWriter() { m_writer.SetIndent(' ', 2); }
@@ -46,12 +46,12 @@ public:
         writeKey(name);
         write(value);
     }
-    template <typename Part>
-    void settings(const Part &part)
+    template <typename Section>
+    void settings(const Section &section)
     {
-        static const Part defaults;
-        for (const Setting &setting : settingsOf(part)) {
-            const QVariant currentValue = setting.accessor.read(&part);
+        static const Section defaults;
+        for (const Setting &setting : settingsOf(section)) {
+            const QVariant currentValue = setting.accessor.read(&section);
             if (setting.presence == Presence::IfSet &&
                 currentValue == setting.accessor.read(&defaults))
                 continue;
@@ -69,39 +69,39 @@ public:
             writeMember(entry.name, entry.address);
         m_writer.EndObject();
     }
-    template <typename Part>
-    void object(const QString &name, const Part &part, Presence presence = Presence::Required)
+    template <typename Section>
+    void object(const QString &name, const Section &section, Presence presence = Presence::Required)
     {
-        if (presence == Presence::IfSet && part == Part())
+        if (presence == Presence::IfSet && section == Section())
             return;
         writeKey(name);
-        writeObject(part);
+        writeObject(section);
     }
-    void namedObjects(QLatin1StringView name, const auto &parts)
+    void namedObjects(QLatin1StringView name, const auto &sections)
     {
         writeKey(name);
         m_writer.StartObject();
-        for (const auto &part : parts)
-            object(part.name, part);
+        for (const auto &section : sections)
+            object(section.name, section);
         m_writer.EndObject();
     }
-    void list(QLatin1StringView name, const auto &parts)
+    void list(QLatin1StringView name, const auto &sections)
     {
         writeKey(name);
         m_writer.StartArray();
-        for (const auto &part : parts)
-            writeObject(part);
+        for (const auto &section : sections)
+            writeObject(section);
         m_writer.EndArray();
     }
 
     /// Writes one struct of the plan, such as a NodePlan, as a JSON object. `leadingMembers` come
     /// first, then the struct's settings, then any unrecognized keys from the loaded file.
-    void writeObject(const auto &part, const QJsonObject &leadingMembers = {})
+    void writeObject(const auto &section, const QJsonObject &leadingMembers = {})
     {
         m_writer.StartObject();
         writeMembers(leadingMembers);
-        visitPart(*this, part);
-        writeMembers(part.unknownKeys);
+        visitPlanSection(*this, section);
+        writeMembers(section.unknownKeys);
         m_writer.EndObject();
     }
 

@@ -18,52 +18,52 @@ template <typename Callback>
 class ValueVisitor {
 public:
     ValueVisitor(QString keyFilter, Callback callback)
-        : m_keyFilter(std::move(keyFilter)),
+        : m_planKeyFilter(std::move(keyFilter)),
           m_callback(callback)
     {
     }
 
-    void settings(auto &part)
+    void settings(auto &section)
     {
-        for (const Setting &setting : settingsOf(part))
-            visitValue(m_path + setting.key, setting, &part);
+        for (const Setting &setting : settingsOf(section))
+            visitValue(m_path + setting.key, setting, &section);
     }
     void hostTable(QLatin1StringView key, auto &entries)
     {
         for (auto &entry : entries)
             visitValue(key + u'/' + entry.name, kHostAddressSetting, &entry);
     }
-    void object(const QString &key, auto &part, Presence /*presence*/ = {})
+    void object(const QString &key, auto &section, Presence /*presence*/ = {})
     {
         const QString parentPath = std::exchange(m_path, m_path + key + u'/');
-        if (m_keyFilter.isEmpty() || m_keyFilter.startsWith(m_path))
-            visitPart(*this, part);
+        if (m_planKeyFilter.isEmpty() || m_planKeyFilter.startsWith(m_path))
+            visitPlanSection(*this, section);
         m_path = parentPath;
     }
-    void list(QLatin1StringView key, auto &parts)
+    void list(QLatin1StringView key, auto &sections)
     {
-        const qsizetype wantedIndex = m_keyFilter.section(u'/', 1, 1).toInt();
-        for (qsizetype i = 0; i < parts.size(); ++i) {
-            if (m_keyFilter.isEmpty() || i == wantedIndex)
-                object(key + u'/' + QString::number(i), parts[i]);
+        const qsizetype requestedNodeIndex = m_planKeyFilter.section(u'/', 1, 1).toInt();
+        for (qsizetype i = 0; i < sections.size(); ++i) {
+            if (m_planKeyFilter.isEmpty() || i == requestedNodeIndex)
+                object(key + u'/' + QString::number(i), sections[i]);
         }
     }
-    void namedObjects(QLatin1StringView key, auto &parts)
+    void namedObjects(QLatin1StringView key, auto &sections)
     {
-        if (m_keyFilter.startsWith(key + u"/*/"_s))
-            return object(key + u"/*"_s, parts.first());
-        for (auto &part : parts)
-            object(key + u'/' + part.name, part);
+        if (m_planKeyFilter.startsWith(key + u"/*/"_s))
+            return object(key + u"/*"_s, sections.first());
+        for (auto &section : sections)
+            object(key + u'/' + section.name, section);
     }
 
 private:
-    void visitValue(const QString &planKey, const Setting &setting, auto *part)
+    void visitValue(const QString &planKey, const Setting &setting, auto *section)
     {
-        if (m_keyFilter.isEmpty() || m_keyFilter == planKey)
-            m_callback(planKey, setting, part);
+        if (m_planKeyFilter.isEmpty() || m_planKeyFilter == planKey)
+            m_callback(planKey, setting, section);
     }
 
-    QString m_keyFilter;
+    QString m_planKeyFilter;
     Callback m_callback;
     QString m_path;
 };
@@ -72,10 +72,10 @@ QList<PlanValue> collectValues(const ClusterPlan &plan, const QString &keyFilter
 {
     QList<PlanValue> values;
     ValueVisitor visitor(keyFilter,
-                         [&](const QString &planKey, const Setting &setting, const void *part) {
-                             values.append({planKey, &setting, setting.accessor.read(part)});
+                         [&](const QString &planKey, const Setting &setting, const void *section) {
+                             values.append({planKey, &setting, setting.accessor.read(section)});
                          });
-    visitPart(visitor, plan);
+    visitPlanSection(visitor, plan);
     return values;
 }
 
@@ -87,7 +87,7 @@ bool PlanValue::isText() const
            (value.typeId() == QMetaType::QString || value.typeId() == QMetaType::QStringList);
 }
 
-QList<PlanValue> valuesOf(const ClusterPlan &plan)
+QList<PlanValue> allPlanValues(const ClusterPlan &plan)
 {
     return collectValues(plan, {});
 }
@@ -102,12 +102,12 @@ std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey
 void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value)
 {
     ValueVisitor visitor(planKey, [&](const QString & /*planKey*/, const Setting &setting,
-                                      void *part) { setting.accessor.write(part, value); });
+                                      void *section) { setting.accessor.write(section, value); });
     if (!planKey.isEmpty())
-        visitPart(visitor, plan);
+        visitPlanSection(visitor, plan);
 }
 
-const Setting *settingAt(const QString &planKey)
+const Setting *settingForPlanKey(const QString &planKey)
 {
     ClusterPlan plan;
     plan.nodes.append(NodePlan());

@@ -20,7 +20,7 @@ struct PlanValue {
 };
 
 /// Returns all values of the plan, in the order of the plan file.
-QList<PlanValue> valuesOf(const ClusterPlan &plan);
+QList<PlanValue> allPlanValues(const ClusterPlan &plan);
 
 /// Returns the plan's value at a path such as "nodes/1/port", or std::nullopt if there is none.
 std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey);
@@ -31,7 +31,7 @@ void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value
 
 /// Returns the description of the setting at a path such as "nodes/1/port", ignoring the node index
 /// or connection name. Returns nullptr if there is no such setting.
-const Setting *settingAt(const QString &planKey);
+const Setting *settingForPlanKey(const QString &planKey);
 
 /// Formats a plan value for a configuration file: a decimal number, "true" or "false", plain text,
 /// or a comma-separated list.

@@ -17,7 +17,7 @@ NodePlan newNode(const QString &id, Roles roles, const QString &ip)
     return node;
 }
 
-/// Returns the seven nodes of WSO2's guide, in the order of its member list.
+/// Returns the seven example nodes of WSO2's guide "DAS fully distributed", in the guide's order.
 QList<NodePlan> fullyDistributedNodes()
 {
     return {newNode(u"receiver1"_s, Role::Receiver, u"192.0.2.205"_s),
@@ -31,18 +31,19 @@ QList<NodePlan> fullyDistributedNodes()
 
 QList<NodePlan> minimumHaNodes()
 {
-    const Roles all = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
-    return {newNode(u"node1"_s, all, u"192.0.2.217"_s), newNode(u"node2"_s, all, u"192.0.2.218"_s)};
+    const Roles everyRole = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+    return {newNode(u"node1"_s, everyRole, u"192.0.2.217"_s),
+            newNode(u"node2"_s, everyRole, u"192.0.2.218"_s)};
 }
 
-QList<NodePlan> customNodes()
+QList<NodePlan> customPatternNodes()
 {
-    const Roles intakeRoles = Role::Receiver | Role::Indexer;
-    const Roles evaluationRoles = Role::Analyzer | Role::Dashboard;
-    return {newNode(u"intake1"_s, intakeRoles, u"192.0.2.21"_s),
-            newNode(u"intake2"_s, intakeRoles, u"192.0.2.22"_s),
-            newNode(u"evaluation1"_s, evaluationRoles, u"192.0.2.23"_s),
-            newNode(u"evaluation2"_s, evaluationRoles, u"192.0.2.24"_s)};
+    const Roles receiverAndIndexerRoles = Role::Receiver | Role::Indexer;
+    const Roles analyzerAndDashboardRoles = Role::Analyzer | Role::Dashboard;
+    return {newNode(u"intake1"_s, receiverAndIndexerRoles, u"192.0.2.21"_s),
+            newNode(u"intake2"_s, receiverAndIndexerRoles, u"192.0.2.22"_s),
+            newNode(u"evaluation1"_s, analyzerAndDashboardRoles, u"192.0.2.23"_s),
+            newNode(u"evaluation2"_s, analyzerAndDashboardRoles, u"192.0.2.24"_s)};
 }
 
 QList<NodePlan> sampleNodes(Pattern pattern)
@@ -53,7 +54,7 @@ QList<NodePlan> sampleNodes(Pattern pattern)
     case Pattern::MinimumHa:
         return minimumHaNodes();
     case Pattern::Custom:
-        return customNodes();
+        return customPatternNodes();
     }
     return {};
 }
@@ -71,7 +72,7 @@ bool isDasProduct(const QString &productId)
 
 /// Returns `node` with host names, database and installation folder derived from its ID, following
 /// the naming in WSO2's guide.
-NodePlan withDerivedValues(NodePlan node, const QString &productId)
+NodePlan withExampleSettings(NodePlan node, const QString &productId)
 {
     const QString prefix = shortProductName(productId);
     // Use the default port offset of the product pack (facts: ports, port offset).
@@ -79,19 +80,20 @@ NodePlan withDerivedValues(NodePlan node, const QString &productId)
     node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;
     node.database = prefix + node.id;
-    // Unlike in the guide, all analyzers share one path (facts: spark, different folders).
+    // Give all analyzers the same installation path, because Spark expects the same path on every
+    // node. WSO2's guide uses a different path for each (facts: spark, different folders).
     const QString parent = node.roles.testFlag(Role::Analyzer) ? prefix : node.id;
     node.home = u"/home/"_s + parent + u'/' + productId;
     return node;
 }
 
 /// Puts all databases of the sample plan on one example server, with the names from WSO2's guide.
-void addDatabases(ClusterPlan &plan)
+void addExampleDatabases(ClusterPlan &plan)
 {
     DatabaseConnection &connection = plan.connection();
     connection.host = u"192.0.2.53"_s;
     connection.user = u"root"_s;
-    changeType(connection, defaultDatabaseType());
+    changeServerType(connection, defaultDatabaseType());
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
             plan.databases.*
@@ -102,7 +104,7 @@ void addDatabases(ClusterPlan &plan)
 
 /// Configures HBase as the event store, with example hosts. HDFS is added only for DAS 3.0.0, the
 /// only version that stores its index data there.
-void addHBase(ClusterPlan &plan)
+void addExampleHBase(ClusterPlan &plan)
 {
     plan.eventStore.kind = EventStoreKind::HBase;
     plan.eventStore.hbaseMaster = u"hbase1.example.com:60000"_s;
@@ -128,12 +130,12 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
     if (pattern == Pattern::MinimumHa || !isDasProduct(productId)) {
         plan.eventStore.kind = EventStoreKind::Database;
     } else {
-        addHBase(plan);
+        addExampleHBase(plan);
     }
-    addDatabases(plan);
+    addExampleDatabases(plan);
     plan.registry.configPath = defaultConfigPath(productId);
     for (const NodePlan &node : sampleNodes(pattern))
-        plan.nodes.append(withDerivedValues(node, productId));
+        plan.nodes.append(withExampleSettings(node, productId));
     plan.deploymentSync.kind = SyncKind::Svn;
     plan.deploymentSync.url =
         u"http://svn.example.com/svn/"_s +

@@ -6,7 +6,7 @@ Secrets secretsFromEnvironment()
 {
     Secrets secrets{{kDatabasePasswordName, qEnvironmentVariable(kDatabasePasswordVariable)},
                     {kSvnPasswordName, qEnvironmentVariable(kSvnPasswordVariable)}};
-    // CI systems define an empty variable for a secret that is not set, so empty means missing.
+    // Treat an empty password as missing, because CI systems pass unset secrets as empty variables.
     secrets.removeIf([](Secrets::iterator secret) { return secret->isEmpty(); });
     return secrets;
 }

@@ -8,23 +8,23 @@ namespace {
 
 using enum Presence;
 
-template <typename Part, typename Value>
-const Value &memberOfPlanStruct(const void *part, Value Part::*member)
+template <typename Section, typename Value>
+const Value &memberOfPlanStruct(const void *section, Value Section::*member)
 {
-    return static_cast<const Part *>(part)->*member;
+    return static_cast<const Section *>(section)->*member;
 }
 
-template <typename Part, typename Value>
-Value &memberOfPlanStruct(void *part, Value Part::*member)
+template <typename Section, typename Value>
+Value &memberOfPlanStruct(void *section, Value Section::*member)
 {
-    return static_cast<Part *>(part)->*member;
+    return static_cast<Section *>(section)->*member;
 }
 
 template <auto member>
 constexpr SettingAccessor kMemberAccessor{
-    [](const void *part) { return QVariant(memberOfPlanStruct(part, member)); },
-    [](void *part, const QVariant &value) {
-        auto &target = memberOfPlanStruct(part, member);
+    [](const void *section) { return QVariant(memberOfPlanStruct(section, member)); },
+    [](void *section, const QVariant &value) {
+        auto &target = memberOfPlanStruct(section, member);
         target = value.value<std::remove_reference_t<decltype(target)>>();
     }};
 
@@ -41,17 +41,17 @@ QStringList keywordsOf()
 /// an empty string, and writing an unknown keyword changes nothing.
 template <auto member, const auto &words>
 constexpr SettingAccessor kKeywordAccessor{
-    [](const void *part) {
+    [](const void *section) {
         for (const auto &entry : words) {
-            if (memberOfPlanStruct(part, member) == entry.value)
+            if (memberOfPlanStruct(section, member) == entry.value)
                 return QVariant(QString(entry.word));
         }
         return QVariant(QString());
     },
-    [](void *part, const QVariant &word) {
+    [](void *section, const QVariant &word) {
         for (const auto &entry : words) {
             if (word.toString() == entry.word)
-                memberOfPlanStruct(part, member) = entry.value;
+                memberOfPlanStruct(section, member) = entry.value;
         }
     },
     keywordsOf<words>};
@@ -65,7 +65,7 @@ constexpr SettingAccessor kNodeRolesAccessor{
             memberOfPlanStruct(node, &NodePlan::roles)
                 .setFlag(role, names.toStringList().contains(roleName(role)));
     },
-    keywordsOf<kRoleWords>};
+    keywordsOf<kRoleKeywords>};
 
 constexpr SettingAccessor kServerTypeAccessor{
     [](const void *connection) {
@@ -87,7 +87,7 @@ constexpr SettingAccessor kServerTypeAccessor{
 
 constexpr Setting kPlanSettings[]{
     {.key = "product"_L1, .accessor = kMemberAccessor<&ClusterPlan::product>},
-    {.key = "pattern"_L1, .accessor = kKeywordAccessor<&ClusterPlan::pattern, kPatternWords>},
+    {.key = "pattern"_L1, .accessor = kKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>},
     {.key = "source"_L1, .accessor = kMemberAccessor<&ClusterPlan::source>, .presence = Optional},
 };
 
@@ -143,10 +143,10 @@ constexpr Setting kConnectionSettings[]{
                                       "Do not enter a password in it.")},
 };
 
-constexpr std::array kEmbeddedWords{Keyword{true, "h2"_L1}};
+constexpr std::array kEmbeddedDatabaseKeywords{Keyword{true, "h2"_L1}};
 constexpr Setting kDatabaseSettings[]{
     {.key = "type"_L1,
-     .accessor = kKeywordAccessor<&Database::isEmbedded, kEmbeddedWords>,
+     .accessor = kKeywordAccessor<&Database::isEmbedded, kEmbeddedDatabaseKeywords>,
      .presence = IfSet},
     {.key = "connection"_L1, .accessor = kMemberAccessor<&Database::connection>, .presence = IfSet},
     {.key = "name"_L1,
@@ -166,24 +166,24 @@ constexpr Setting kRegistrySettings[]{
      .accessor = kMemberAccessor<&RegistryPlan::configPath>,
      .presence = IfSet},
     {.key = "mount"_L1,
-     .accessor = kKeywordAccessor<&RegistryPlan::mount, kMountWords>,
+     .accessor = kKeywordAccessor<&RegistryPlan::mount, kMountKindKeywords>,
      .presence = IfSet},
 };
 
 constexpr Setting kEventStoreSettings[]{
-    {.key = "kind"_L1, .accessor = kKeywordAccessor<&EventStorePlan::kind, kEventStoreWords>},
+    {.key = "kind"_L1, .accessor = kKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>},
     {.key = "hbaseMaster"_L1,
      .accessor = kMemberAccessor<&EventStorePlan::hbaseMaster>,
-     .presence = RequiredForFirstKind,
+     .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "HBase ma&ster"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets hbase.master in analytics-datasources.xml: host and port of the master.")},
     {.key = "zookeeperQuorum"_L1,
      .accessor = kMemberAccessor<&EventStorePlan::zookeeperQuorum>,
-     .presence = RequiredForFirstKind},
+     .presence = RequiredForHBaseOrSvn},
     {.key = "zookeeperPort"_L1,
      .accessor = kMemberAccessor<&EventStorePlan::zookeeperPort>,
-     .presence = RequiredForFirstKind,
+     .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The port on all of these hosts, usually 2181. Sets "
@@ -207,28 +207,28 @@ constexpr Setting kEventStoreSettings[]{
 };
 
 constexpr Setting kSyncSettings[]{
-    {.key = "kind"_L1, .accessor = kKeywordAccessor<&DeploymentSyncPlan::kind, kSyncWords>},
+    {.key = "kind"_L1, .accessor = kKeywordAccessor<&DeploymentSyncPlan::kind, kSyncKindKeywords>},
     {.key = "url"_L1,
      .accessor = kMemberAccessor<&DeploymentSyncPlan::url>,
-     .presence = RequiredForFirstKind,
+     .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Repository &URL"),
      .help = QT_TRANSLATE_NOOP("das", "Sets SvnUrl in carbon.xml. All nodes must reach this URL.")},
     {.key = "user"_L1,
      .accessor = kMemberAccessor<&DeploymentSyncPlan::user>,
-     .presence = RequiredForFirstKind,
+     .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Use&r"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets SvnUser in carbon.xml. This user needs write access to the repository.")},
     {.key = "appendTenantId"_L1,
      .accessor = kMemberAccessor<&DeploymentSyncPlan::appendTenantId>,
-     .presence = RequiredForFirstKind,
+     .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Append the &tenant ID to the URL"),
      .help = QT_TRANSLATE_NOOP(
          "das",
          "Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.")},
     {.key = "autoCommitNode"_L1,
      .accessor = kMemberAccessor<&DeploymentSyncPlan::autoCommitNode>,
-     .presence = RequiredForFirstKind,
+     .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "No&de that commits"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
                                       "artifacts here; other nodes do not commit them.")},
@@ -244,10 +244,10 @@ constexpr Setting kClusterSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the cluster domain in axis2.xml. Nodes with another domain do not join.")},
     {.key = "wellKnownMembers"_L1,
-     .accessor = kKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleWords>,
+     .accessor = kKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleKeywords>,
      .presence = IfSet},
     {.key = "membership"_L1,
-     .accessor = kKeywordAccessor<&ClusterSettings::membership, kMembershipWords>,
+     .accessor = kKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
      .presence = IfSet},
     {.key = "secureVault"_L1,
      .accessor = kMemberAccessor<&ClusterSettings::secureVault>,

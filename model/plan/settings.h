@@ -17,8 +17,8 @@ namespace das {
 /// QString, an int, a bool or a QStringList. An enumeration is represented by its keyword in the
 /// plan file.
 struct SettingAccessor {
-    QVariant (*read)(const void *part);
-    void (*write)(void *part, const QVariant &value);
+    QVariant (*read)(const void *section);
+    void (*write)(void *section, const QVariant &value);
     /// Returns the keywords that the setting accepts. Null if the setting accepts any value.
     QStringList (*allowedValues)() = nullptr;
 };
@@ -53,7 +53,7 @@ std::span<const Setting> settingsOf(const NodePlan &);
 
 /// Passes the plan's sections from "eventStore" to "nodes" to `visitor`, in file order. The readers
 /// of both plan file versions use this function, because these sections are the same in both.
-void visitPartsAfterDatabases(auto &visitor, auto &plan)
+void visitSectionsAfterDatabases(auto &visitor, auto &plan)
 {
     visitor.object("eventStore"_L1, plan.eventStore);
     visitor.hostTable("hosts"_L1, plan.hosts);
@@ -64,27 +64,27 @@ void visitPartsAfterDatabases(auto &visitor, auto &plan)
     visitor.list("nodes"_L1, plan.nodes);
 }
 
-/// Passes the members of `part`, which is the plan or one of its nested structs, to `visitor` in
+/// Passes the members of `section`, which is the plan or one of its nested structs, to `visitor` in
 /// the order of the plan file.
 ///
 /// The visitor needs these functions: settings() for plain values, object() for a nested struct,
 /// namedObjects() for structs keyed by name, list() for an array, and hostTable() for the hosts.
-template <typename Part>
-void visitPart(auto &visitor, Part &part)
+template <typename Section>
+void visitPlanSection(auto &visitor, Section &section)
 {
-    using Type = std::remove_const_t<Part>;
+    using Type = std::remove_const_t<Section>;
     if constexpr (std::is_same_v<Type, Databases>) {
         for (const SharedDatabase &shared : sharedDatabases())
-            visitor.object(shared.key, part.*shared.member, shared.presence);
-        visitor.object("local"_L1, part.local, Presence::Optional);
+            visitor.object(shared.key, section.*shared.member, shared.presence);
+        visitor.object("local"_L1, section.local, Presence::Optional);
     } else {
-        visitor.settings(part);
+        visitor.settings(section);
     }
     if constexpr (std::is_same_v<Type, ClusterPlan>) {
-        visitor.namedObjects("connections"_L1, part.connections);
-        visitor.object("databases"_L1, part.databases);
-        visitor.object("registry"_L1, part.registry, Presence::IfSet);
-        visitPartsAfterDatabases(visitor, part);
+        visitor.namedObjects("connections"_L1, section.connections);
+        visitor.object("databases"_L1, section.databases);
+        visitor.object("registry"_L1, section.registry, Presence::IfSet);
+        visitSectionsAfterDatabases(visitor, section);
     }
 }
 

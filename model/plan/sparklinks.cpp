@@ -9,7 +9,7 @@ bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node)
     return node.roles.testFlag(Role::Analyzer) && !isExternalSpark(plan.spark.master);
 }
 
-QStringList linkedHomes(const ClusterPlan &plan, const NodePlan &node)
+QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node)
 {
     if (!runsSparkWorker(plan, node))
         return {};

@@ -10,9 +10,11 @@ namespace das {
 /// an external Spark cluster.
 bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node);
 
-/// Returns the installation folders of other analyzers that `node` needs as symbolic links to its
-/// own folder, because the leading analyzer passes its paths to all executors (facts: spark,
-/// different folders). The folders of nodes on the same host are left out: they are real folders.
-QStringList linkedHomes(const ClusterPlan &plan, const NodePlan &node);
+/// Returns the paths at which `node` needs a symbolic link to its installation folder.
+///
+/// The paths are the installation folders of the analyzers on other hosts. The links are needed
+/// because the leading analyzer sends its own file paths to the Spark executors on all nodes
+/// (facts: spark, different folders). Paths that are real folders on the node's host are omitted.
+QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node);
 
 } // namespace das

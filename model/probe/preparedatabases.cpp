@@ -24,7 +24,8 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
     const QString folder = work.profile->analyticsFolder();
     TableScripts scripts;
     for (const DatabaseServer &server : databaseServers(work.plan)) {
-        for (const TableSource source : {TableSource::ServerScript, TableSource::MetricsScript}) {
+        for (const TableCreationMethod source :
+             {TableCreationMethod::ServerScript, TableCreationMethod::MetricsScript}) {
             for (const bool useStrictModeScript : {false, true}) {
                 const QString name = tableScript(*server.plan.connection().type, *work.profile,
                                                  source, useStrictModeScript);

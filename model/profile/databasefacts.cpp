@@ -18,7 +18,7 @@ struct NodeDatabase {
     QString url;
     QString user;
     bool isPlanned = false;
-    TableSource tables = TableSource::ServerScript;
+    TableCreationMethod tables = TableCreationMethod::ServerScript;
     bool hasNodeUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
@@ -26,12 +26,13 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
 {
     const Database local = localRegistryDatabase(plan, node);
     QList<NodeDatabase> databases{
-        {kLocalKey, local, jdbcUrl(plan, local), userOf(plan, local),
+        {kLocalRegistryKey, local, jdbcUrl(plan, local), databaseUserOf(plan, local),
          !local.isEmbedded && !(local.name.isEmpty() && local.url.isEmpty()),
-         TableSource::ServerScript, !node.databaseUrl.isEmpty()}};
+         TableCreationMethod::ServerScript, !node.databaseUrl.isEmpty()}};
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
-        databases.append({shared.key, database, jdbcUrl(plan, database), userOf(plan, database),
+        databases.append({shared.key, database, jdbcUrl(plan, database),
+                          databaseUserOf(plan, database),
                           shared.isNeededBy(plan) && database.isPlanned(), shared.tables});
     }
     return databases;
@@ -40,11 +41,12 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
 /// Returns the name of the template flag, such as "vault.coversStores", that is true if this kind
 /// of database may have its password in Secure Vault. The kinds differ because Spark's executors
 /// read some passwords without the vault.
-QString vaultFlagName(TableSource tables)
+QString vaultFlagName(TableCreationMethod tables)
 {
-    if (tables == TableSource::Product || tables == TableSource::Manual)
+    if (tables == TableCreationMethod::Product || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
-    return tables == TableSource::SparkScripts ? u"vault.coversStatistics"_s : u"vault.isOn"_s;
+    return tables == TableCreationMethod::SparkScripts ? u"vault.coversStatistics"_s
+                                                       : u"vault.isOn"_s;
 }
 
 /// Returns the JDBC URL to write. An equivalent existing URL is kept, unless it contains the user's
@@ -55,7 +57,7 @@ QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &sourc
 {
     const bool keepsCurrentUrl =
         isSameUrl(withoutUrlPassword(source.url), nodeDatabase.url) &&
-        !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).hadPassword);
+        !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).urlContainedPassword);
     return keepsCurrentUrl ? source.url : withKeystorePasswords(nodeDatabase.url, source.url);
 }
 
@@ -77,7 +79,7 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
         nodeDatabase.hasNodeUrl && urlToWrite(nodeDatabase, source) == source.url;
     if (!isUserChanged && (isNodeUrlUnchanged || nodeDatabase.user != connection.user))
         return std::nullopt;
-    const std::optional<QString> password = passwordOf(plan, secrets, connection);
+    const std::optional<QString> password = findConnectionPassword(plan, secrets, connection);
     return password || !isUserChanged || &connection != &plan.connection() ? password : QString();
 }
 
@@ -136,10 +138,10 @@ void addDatasourceFacts(Facts &facts, const NodeDatabase &nodeDatabase,
     // datasource switches to that database type: an existing database already has its tables, and
     // its server may be too old for the workarounds.
     const bool isTypeChanged = nodeDatabase.isPlanned && currentType != &type;
-    const bool isRecordStore = nodeDatabase.tables == TableSource::Product;
+    const bool isRecordStore = nodeDatabase.tables == TableCreationMethod::Product;
     facts.flags[u"spark.comesToSqlServer"_s] |=
         isTypeChanged && type.name == "sqlserver"_L1 &&
-        (isRecordStore || nodeDatabase.tables == TableSource::SparkScripts);
+        (isRecordStore || nodeDatabase.tables == TableCreationMethod::SparkScripts);
     facts.flags[u"spark.comesToPostgreSql"_s] |=
         isTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
 }
@@ -164,7 +166,7 @@ HomeNames stockNames(const ProductProfile &profile)
         return DatasourceInfo{name, u"jdbc/"_s + name};
     };
     HomeNames names;
-    names.sources.insert(kLocalKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
+    names.sources.insert(kLocalRegistryKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &shared : sharedDatabases())
         names.sources.insert(shared.key, {shared.datasourceName, shared.jndiName});
     names.sources.insert(u"users"_s, datasourceNamed(profile.traits.userDataSource));

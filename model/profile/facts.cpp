@@ -103,7 +103,7 @@ void addJars(Facts &facts, const ClusterPlan &plan)
 {
     QList<TextMap> &drivers = facts.lists[u"database.driverJars"_s];
     for (const DatabaseConnection &connection : plan.connections) {
-        const TextMap jar = fileToCopy(connection.driverJar, connectionKey("driverJar"_L1));
+        const TextMap jar = fileToCopy(connection.driverJar, connectionPlanKey("driverJar"_L1));
         if (!connection.driverJar.isEmpty() && !drivers.contains(jar))
             drivers.append(jar);
     }

@@ -12,7 +12,7 @@ namespace {
 
 const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
-Fix customPatternFix()
+Fix switchToCustomPatternFix()
 {
     return {Text::tr("Switch to Custom"),
             [](ClusterPlan &plan) { plan.pattern = Pattern::Custom; }};
@@ -27,7 +27,7 @@ void checkProductSupported(const RuleInput &input, Issues &issues)
                manualFix(Text::tr("Choose a supported product")));
 }
 
-void checkPatternSupported(const RuleInput &input, Issues &issues)
+void checkDeploymentPatternSupported(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->patterns.isEmpty() ||
         input.profile->patterns.contains(input.plan.pattern))
@@ -43,7 +43,7 @@ void checkPatternSupported(const RuleInput &input, Issues &issues)
 
 void checkMissingProductPack(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.source.isEmpty() && needsPack(input.plan))
+    if (input.plan.source.isEmpty() && needsProductPack(input.plan))
         issues.add(u"source"_s, Text::tr("The product pack is missing"),
                    Text::tr("Bundles are created from it."),
                    manualFix(Text::tr("Choose the zip or folder of the product pack")));
@@ -121,10 +121,10 @@ void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 
 void checkLongMemberLists(const RuleInput &input, Issues &issues)
 {
-    constexpr qsizetype kLargeClusterSize = 50;
+    constexpr qsizetype kLargeClusterNodeCount = 50;
     const qsizetype count = input.plan.nodes.size();
     const qsizetype receivers = input.plan.nodesWith(Role::Receiver).size();
-    if (count <= kLargeClusterSize || input.plan.cluster.wellKnownMembers || receivers < 2 ||
+    if (count <= kLargeClusterNodeCount || input.plan.cluster.wellKnownMembers || receivers < 2 ||
         receivers == count)
         return;
     issues.add(u"nodes"_s,
@@ -165,7 +165,7 @@ void checkOneRolePerNode(const RuleInput &input, Issues &issues)
             issues.add(nodeKey(i, "roles"_L1),
                        Text::tr("%1 has several roles").arg(nodeLabel(input.plan, i)),
                        Text::tr("In a fully distributed cluster, each node has one role."),
-                       customPatternFix());
+                       switchToCustomPatternFix());
 }
 
 /// Reports roles that only one node has, because high availability needs two of each
@@ -208,15 +208,16 @@ void checkTooManyReceivers(const RuleInput &input, Issues &issues)
 /// analytics-config.xml, and it cannot change after the first start (facts: event store, shards).
 void checkTooManyIndexers(const RuleInput &input, Issues &issues)
 {
-    constexpr qsizetype kShardCount = 6;
-    const qsizetype indexers = input.plan.nodesWith(Role::Indexer).size();
-    if (indexers > kShardCount)
-        issues.add(u"nodes"_s, Text::tr("%1 indexers for %2 shards").arg(indexers).arg(kShardCount),
+    constexpr qsizetype kIndexShardCount = 6;
+    const qsizetype indexerCount = input.plan.nodesWith(Role::Indexer).size();
+    if (indexerCount > kIndexShardCount)
+        issues.add(u"nodes"_s,
+                   Text::tr("%1 indexers for %2 shards").arg(indexerCount).arg(kIndexShardCount),
                    Text::tr("Indexers without a shard are idle. The number of shards cannot "
                             "change after the first start."),
                    manualFix(Text::tr("Use %1 indexers, or increase shardCount in "
                                       "analytics-config.xml of the product pack")
-                                 .arg(kShardCount)));
+                                 .arg(kIndexShardCount)));
 }
 
 void checkMinimumHaNodeCount(const RuleInput &input, Issues &issues)
@@ -226,7 +227,7 @@ void checkMinimumHaNodeCount(const RuleInput &input, Issues &issues)
         issues.add(u"pattern"_s,
                    Text::tr("Minimum high availability needs exactly two nodes; this plan has %1")
                        .arg(count),
-                   {}, customPatternFix());
+                   {}, switchToCustomPatternFix());
 }
 
 void checkMinimumHaRoles(const RuleInput &input, Issues &issues)
@@ -252,10 +253,10 @@ void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Restart one of them after a network failure")));
 }
 
-/// Reports a port offset below the default of Enterprise Integrator's analytics server. The ports
-/// could then collide with those of the integrator server in the same product pack, which has no
-/// offset (facts: ports, port offset).
-void checkOffsetBelowDefault(const RuleInput &input, Issues &issues)
+/// Reports a port offset that is lower than the product's default. Enterprise Integrator's
+/// analytics server needs its offset to avoid the ports of the integrator server, which runs
+/// without an offset (facts: ports, port offset).
+void checkPortOffsetBelowDefault(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->analyticsFolder().isEmpty())
         return;
@@ -275,7 +276,7 @@ void checkOffsetBelowDefault(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkMissingDomain(const RuleInput &input, Issues &issues)
+void checkMissingClusterDomain(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.domain.isEmpty())
         issues.add(u"cluster/domain"_s, Text::tr("The cluster domain is missing"),
@@ -297,7 +298,8 @@ void checkSpacesInDomain(const RuleInput &input, Issues &issues)
 
 constexpr Rule kClusterRules[] = {
     {"product.unsupported", Severity::Error, checkProductSupported, "versions, later products"},
-    {"pattern.unsupported", Severity::Error, checkPatternSupported, "clustering, patterns"},
+    {"pattern.unsupported", Severity::Error, checkDeploymentPatternSupported,
+     "clustering, patterns"},
     {"source.missing", Severity::Hint, checkMissingProductPack, "versions, product packs"},
     {"cluster.nodes.missing", Severity::Error, checkMissingNodes, "clustering, roles"},
     {"cluster.standalone", Severity::Hint, checkStandaloneServer, "clustering, members"},
@@ -321,8 +323,9 @@ constexpr Rule kClusterRules[] = {
     {"pattern.minimum-ha.roles", Severity::Error, checkMinimumHaRoles, "clustering, patterns"},
     {"pattern.minimum-ha.split-brain", Severity::Hint, checkSplitBrainRisk,
      "clustering, split brain"},
-    {"node.offset.below-stock", Severity::Warning, checkOffsetBelowDefault, "ports, port offset"},
-    {"cluster.domain.empty", Severity::Error, checkMissingDomain, "clustering, domain"},
+    {"node.offset.below-stock", Severity::Warning, checkPortOffsetBelowDefault,
+     "ports, port offset"},
+    {"cluster.domain.empty", Severity::Error, checkMissingClusterDomain, "clustering, domain"},
     {"cluster.domain.blanks", Severity::Warning, checkSpacesInDomain, "clustering, domain"},
 };
 

@@ -25,11 +25,11 @@ void checkOnlyIfClustered(const RuleInput &input, Issues &issues)
 void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
-        if (!database.holdsEvents && database.isNeededBy(input.plan) &&
+        if (!database.isEventStoreDatabase && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
-            issues.add(database.nameKey(),
+            issues.add(database.namePlanKey(),
                        Text::tr("The name of the database \"%1\" is missing").arg(database.key),
-                       (database.tables == TableSource::SparkScripts
+                       (database.tables == TableCreationMethod::SparkScripts
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
                             : Text::tr("All nodes share it, so it must be on %1."))
                            .arg(input.plan.connection().type->title),
@@ -39,10 +39,10 @@ void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
 void checkMissingEventStoreDatabase(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
-        if (database.holdsEvents && database.isNeededBy(input.plan) &&
+        if (database.isEventStoreDatabase && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
             issues.add(
-                database.nameKey(), Text::tr("The database of the event store is missing"),
+                database.namePlanKey(), Text::tr("The database of the event store is missing"),
                 Text::tr("By default, it is a file on each node that other nodes cannot read."),
                 defaultDatabaseNameFix(database));
 }
@@ -53,19 +53,20 @@ void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
         const QString name = (input.plan.databases.*database.member).name;
         if (!database.isNeededBy(input.plan) || name.isEmpty() || isDatabaseName(name.trimmed()))
             continue;
-        issues.add(database.nameKey(), Text::tr("\"%1\" is not a valid database name").arg(name),
+        issues.add(database.namePlanKey(),
+                   Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
                    defaultDatabaseNameFix(database));
     }
 }
 
-void checkEmbeddedSharedDatabases(const RuleInput &input, Issues &issues)
+void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
         if ((input.plan.databases.*database.member).isEmbedded &&
             database.existsInProduct(input.plan.product) && !database.mayBeEmbedded)
             issues.add(
-                database.nameKey(),
+                database.namePlanKey(),
                 Text::tr("The database \"%1\" is a separate file on each node").arg(database.key),
                 Text::tr("Other nodes cannot read it."),
                 {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
@@ -89,7 +90,7 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
             &input.plan.connectionOf(input.plan.databases.*database(i).member) !=
                 &input.plan.connectionOf(input.plan.databases.*database(j).member))
             continue;
-        issues.add(database(j).nameKey(),
+        issues.add(database(j).namePlanKey(),
                    Text::tr("%1 and %2 use the same database, %3")
                        .arg(database(i).key, database(j).key, names[j]),
                    Text::tr("You cannot back up or move them separately."),
@@ -114,7 +115,7 @@ constexpr Rule kDatabaseRules[] = {
      "databases, purposes"},
     {"database.event-store.missing", Severity::Error,
      checkOnlyIfClustered<checkMissingEventStoreDatabase>, "databases, purposes"},
-    {"database.embedded", Severity::Error, checkOnlyIfClustered<checkEmbeddedSharedDatabases>,
+    {"database.embedded", Severity::Error, checkOnlyIfClustered<checkSharedDatabasesNotEmbedded>,
      "databases, purposes"},
     {"database.name.invalid", Severity::Error, checkInvalidDatabaseNames, "databases, jdbc url"},
     {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},

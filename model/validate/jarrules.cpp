@@ -12,7 +12,7 @@ namespace {
 
 /// Returns the best jar of `kind` found on this computer, or nullptr if there is none. An SVNKit
 /// jar qualifies only if it is an OSGi bundle.
-const JarInfo *findLocalJar(const RuleInput &input, JarKind kind)
+const JarInfo *findJarOnThisComputer(const RuleInput &input, JarKind kind)
 {
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
     const auto found = std::ranges::find_if(jars, [kind](const JarInfo &jar) {
@@ -21,10 +21,10 @@ const JarInfo *findLocalJar(const RuleInput &input, JarKind kind)
     return found == jars.end() ? nullptr : &*found;
 }
 
-const JarInfo *findLocalDriver(const RuleInput &input, const DatabaseType &type)
+const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseType &type)
 {
     if (isMySql(type))
-        return findLocalJar(input, JarKind::ConnectorJ);
+        return findJarOnThisComputer(input, JarKind::ConnectorJ);
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
     const auto found = std::ranges::find(jars, QString(type.download.name), &JarInfo::name);
     return found == jars.end() ? nullptr : &*found;
@@ -36,9 +36,10 @@ void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
         const JarInfo jar = input.jar(connection.driverJar);
         if (isMySql(*connection.type) && jar.wasManifestRead && jar.kind != JarKind::ConnectorJ &&
             jar.kind != JarKind::MariaDbDriver)
-            issues.add(connectionKey(connection, "driverJar"_L1),
+            issues.add(connectionPlanKey(connection, "driverJar"_L1),
                        Text::tr("%1 is not a MySQL driver").arg(jar.name()),
-                       Text::tr("It contains another library."), driverFix(input, connection));
+                       Text::tr("It contains another library."),
+                       missingDriverFix(input, connection));
     }
 }
 
@@ -54,7 +55,7 @@ void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
             issues.add(
                 u"deploymentSync/clientJars"_s,
                 Text::tr("%1 is not an OSGi bundle, so the servers ignore it").arg(jar.name()), {},
-                svnClientFix(input));
+                missingSvnClientFix(input));
     }
 }
 
@@ -62,18 +63,19 @@ void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
 /// are copied to a node bundle or an installation folder.
 void checkUnreadableJars(const RuleInput &input, Issues &issues)
 {
-    const auto check = [&](const QString &planKey, const QString &path, const Fix &fix) {
+    const auto reportIfUnreadable = [&](const QString &planKey, const QString &path,
+                                        const Fix &fix) {
         const auto jar = input.packs.jars.inPlan.constFind(path);
         if (!path.isEmpty() && jar != input.packs.jars.inPlan.constEnd() && !jar->wasManifestRead)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), fix);
     };
     for (const DatabaseConnection &connection : input.plan.connections)
-        check(connectionKey(connection, "driverJar"_L1), connection.driverJar,
-              driverFix(input, connection));
+        reportIfUnreadable(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
+                           missingDriverFix(input, connection));
     if (input.plan.deploymentSync.kind == SyncKind::Svn) {
         for (const QString &path : input.plan.deploymentSync.clientJars)
-            check(u"deploymentSync/clientJars"_s, path, svnClientFix(input));
+            reportIfUnreadable(u"deploymentSync/clientJars"_s, path, missingSvnClientFix(input));
     }
 }
 
@@ -86,9 +88,9 @@ constexpr Rule kJarRules[] = {
 
 } // namespace
 
-Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
+Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connection)
 {
-    const JarInfo *jar = findLocalDriver(input, *connection.type);
+    const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
         const JarSource &source = connection.type->download;
         return manualFix(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
@@ -106,17 +108,18 @@ Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
             }};
 }
 
-Fix svnClientFix(const RuleInput &input)
+Fix missingSvnClientFix(const RuleInput &input)
 {
     QStringList jars;
     for (const JarKind kind : {JarKind::SvnKit, JarKind::Trilead}) {
-        if (const JarInfo *jar = findLocalJar(input, kind))
+        if (const JarInfo *jar = findJarOnThisComputer(input, kind))
             jars.append(jar->path);
     }
-    const QList<JarInfo> &localJars = input.packs.jars.discoveredJars;
+    const QList<JarInfo> &jarsOnThisComputer = input.packs.jars.discoveredJars;
     for (const JarSource &missingJar : missingSvnJars(jars)) {
-        const auto found = std::ranges::find(localJars, QString(missingJar.name), &JarInfo::name);
-        if (found == localJars.end())
+        const auto found =
+            std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
+        if (found == jarsOnThisComputer.end())
             return manualFix(
                 Text::tr("Get them with \"Download jars\", or with bundle --fetch-jars"));
         jars.append(found->path);

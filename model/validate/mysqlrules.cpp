@@ -15,7 +15,7 @@ namespace das {
 namespace {
 
 /// The context of a rule that checks a single database connection.
-struct ConnectionContext {
+struct ConnectionRuleContext {
     const RuleInput &input;
     const DatabaseConnection &connection;
     Issues &issues;
@@ -24,7 +24,7 @@ struct ConnectionContext {
     void addIssue(QLatin1StringView settingKey, const QString &message, const QString &detail,
                   Fix fix) const
     {
-        issues.add(connectionKey(connection, settingKey), message, detail, std::move(fix));
+        issues.add(connectionPlanKey(connection, settingKey), message, detail, std::move(fix));
     }
     /// Returns a fix that calls `apply` on this connection. The fix does nothing if the connection
     /// has been removed from the plan.
@@ -38,24 +38,24 @@ struct ConnectionContext {
     }
 };
 
-template <void (*check)(const ConnectionContext &context)>
+template <void (*check)(const ConnectionRuleContext &context)>
 void checkEachConnection(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections)
         check({input, connection, issues});
 }
 
-template <void (*check)(const ConnectionContext &context)>
+template <void (*check)(const ConnectionRuleContext &context)>
 void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections)
-        if (isMySql(*connection.type) && unsupportedScheme(input.plan, connection).isEmpty())
+        if (isMySql(*connection.type) && unsupportedJdbcScheme(input.plan, connection).isEmpty())
             check({input, connection, issues});
 }
 
 /// Returns the cluster-wide databases (all but the local registries) that the plan needs on the
 /// connection's server.
-QList<Database> sharedDatabasesOnConnection(const ConnectionContext &context)
+QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context)
 {
     QList<Database> databases;
     for (const SharedDatabase &shared : sharedDatabases()) {
@@ -68,14 +68,14 @@ QList<Database> sharedDatabasesOnConnection(const ConnectionContext &context)
 }
 
 /// Returns true if at least one database builds its JDBC URL from the connection's host.
-bool needsHost(const ConnectionContext &context)
+bool isHostUsedInAnyJdbcUrl(const ConnectionRuleContext &context)
 {
     const ClusterPlan &plan = context.input.plan;
     const Database &local = plan.databases.local;
-    const bool allNodesHaveOwnUrl =
+    const bool allNodesOverrideJdbcUrl =
         !plan.nodes.isEmpty() &&
         std::ranges::none_of(plan.nodes, &QString::isEmpty, &NodePlan::databaseUrl);
-    if (!local.isEmbedded && !local.connection.isEmpty() && !allNodesHaveOwnUrl &&
+    if (!local.isEmbedded && !local.connection.isEmpty() && !allNodesOverrideJdbcUrl &&
         &plan.connectionOf(local) == &context.connection)
         return true;
     return std::ranges::any_of(sharedDatabasesOnConnection(context), &QString::isEmpty,
@@ -84,32 +84,33 @@ bool needsHost(const ConnectionContext &context)
 
 const QLatin1StringView kConnectorJ5Class{"com.mysql.jdbc.Driver"};
 const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
-const QLatin1StringView kMariaDbClass{"org.mariadb.jdbc.Driver"};
+const QLatin1StringView kMariaDbDriverClass{"org.mariadb.jdbc.Driver"};
 
-Fix driverClassFix(const ConnectionContext &context, QLatin1StringView name)
+Fix driverClassFix(const ConnectionRuleContext &context, QLatin1StringView name)
 {
     return context.fix(Text::tr("Use %1").arg(name),
                        [name](DatabaseConnection &changed) { changed.driverClass = name; });
 }
 
-void checkUnsupportedServerType(const ConnectionContext &context)
+void checkUnsupportedServerType(const ConnectionRuleContext &context)
 {
-    if (const QString scheme = unsupportedScheme(context.input.plan, context.connection);
+    if (const QString scheme = unsupportedJdbcScheme(context.input.plan, context.connection);
         !scheme.isEmpty())
         context.addIssue(
             "type"_L1, Text::tr("DAS Setup does not manage %1 databases").arg(scheme), {},
             manualFix(Text::tr("For a new node, create its tables and add the driver by hand")));
 }
 
-void checkMissingDatabaseHost(const ConnectionContext &context)
+void checkMissingDatabaseHost(const ConnectionRuleContext &context)
 {
-    if (context.connection.host.isEmpty() && context.connection.url.isEmpty() && needsHost(context))
+    if (context.connection.host.isEmpty() && context.connection.url.isEmpty() &&
+        isHostUsedInAnyJdbcUrl(context))
         context.addIssue(
             "host"_L1, Text::tr("The %1 host is missing").arg(context.connection.type->title), {},
             manualFix(Text::tr("Enter the host name or address of the database server")));
 }
 
-void checkInvalidDatabaseHost(const ConnectionContext &context)
+void checkInvalidDatabaseHost(const ConnectionRuleContext &context)
 {
     const QString host = context.connection.host.trimmed();
     const QList<DatabaseHost> hosts = hostsOf(context.connection);
@@ -132,10 +133,10 @@ void checkInvalidDatabaseHost(const ConnectionContext &context)
                      Text::tr("Enter a host name or an IP address, without a port."), fix);
 }
 
-void checkUnusedDatabaseHost(const ConnectionContext &context)
+void checkUnusedDatabaseHost(const ConnectionRuleContext &context)
 {
     const ClusterPlan &plan = context.input.plan;
-    if (context.connection.url.isEmpty() && needsHost(context))
+    if (context.connection.url.isEmpty() && isHostUsedInAnyJdbcUrl(context))
         return;
     const QString host = context.connection.host.section(u',', 0, 0).section(u':', 0, 0).trimmed();
     QStringList urls;
@@ -149,7 +150,7 @@ void checkUnusedDatabaseHost(const ConnectionContext &context)
 
 /// Reports failover hosts that the JDBC URL would drop. Only MySQL and PostgreSQL URLs accept a
 /// list of hosts (facts: databases, several hosts).
-void checkIgnoredFailoverHosts(const ConnectionContext &context)
+void checkIgnoredFailoverHosts(const ConnectionRuleContext &context)
 {
     const QList<DatabaseHost> hosts = hostsOf(context.connection);
     if (hosts.size() > 1 && context.connection.url.isEmpty() &&
@@ -161,7 +162,7 @@ void checkIgnoredFailoverHosts(const ConnectionContext &context)
 
 /// Reports SQL Server URLs without an "encrypt" parameter. From version 10.2 on, Microsoft's driver
 /// rejects the server's default self-signed certificate (facts: databases, sql server).
-void checkSqlServerEncryption(const ConnectionContext &context)
+void checkSqlServerEncryption(const ConnectionRuleContext &context)
 {
     const auto lacksEncryptParameter = [&context](const Database &database) {
         return !jdbcUrl(context.input.plan, database).contains("encrypt="_L1, Qt::CaseInsensitive);
@@ -175,7 +176,7 @@ void checkSqlServerEncryption(const ConnectionContext &context)
                      {}, manualFix(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));
 }
 
-void checkLoopbackDatabaseHost(const ConnectionContext &context)
+void checkLoopbackDatabaseHost(const ConnectionRuleContext &context)
 {
     QSet<QString> nodeAddresses;
     for (const NodePlan &node : context.input.plan.nodes)
@@ -188,7 +189,7 @@ void checkLoopbackDatabaseHost(const ConnectionContext &context)
             manualFix(Text::tr("Enter the server's address, as seen from the nodes")));
 }
 
-void checkDatabasePortRange(const ConnectionContext &context)
+void checkDatabasePortRange(const ConnectionRuleContext &context)
 {
     if (!isPort(context.connection.port))
         context.addIssue(
@@ -198,7 +199,7 @@ void checkDatabasePortRange(const ConnectionContext &context)
                         [](DatabaseConnection &changed) { changed.port = changed.type->port; }));
 }
 
-void checkMissingDatabaseUser(const ConnectionContext &context)
+void checkMissingDatabaseUser(const ConnectionRuleContext &context)
 {
     if (context.connection.user.isEmpty() && !context.connection.type->usesUserAsDatabase)
         context.addIssue("user"_L1,
@@ -207,7 +208,7 @@ void checkMissingDatabaseUser(const ConnectionContext &context)
                          manualFix(Text::tr("Enter the database user")));
 }
 
-void checkPasswordInUrlOptions(const ConnectionContext &context)
+void checkPasswordInUrlOptions(const ConnectionRuleContext &context)
 {
     const QStringList options = context.connection.urlOptions.split(u'&');
     if (std::ranges::none_of(options, isPasswordOption))
@@ -215,13 +216,13 @@ void checkPasswordInUrlOptions(const ConnectionContext &context)
     context.addIssue("urlOptions"_L1, Text::tr("The URL parameters contain a password"),
                      Text::tr("It would be visible in the plan and in logs."),
                      context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-                         QStringList remainingOptions = changed.urlOptions.split(u'&');
-                         remainingOptions.removeIf(isPasswordOption);
-                         changed.urlOptions = remainingOptions.join(u'&');
+                         QStringList optionsWithoutPasswords = changed.urlOptions.split(u'&');
+                         optionsWithoutPasswords.removeIf(isPasswordOption);
+                         changed.urlOptions = optionsWithoutPasswords.join(u'&');
                      }));
 }
 
-void checkPasswordInJdbcUrls(const ConnectionContext &context)
+void checkPasswordInJdbcUrls(const ConnectionRuleContext &context)
 {
     const ClusterPlan &plan = context.input.plan;
     const QString detail = Text::tr("It would be visible in the plan and in logs.");
@@ -243,7 +244,7 @@ void checkPasswordInJdbcUrls(const ConnectionContext &context)
     }
 }
 
-void checkLeadingUrlSeparator(const ConnectionContext &context)
+void checkUrlOptionsLeadingSeparator(const ConnectionRuleContext &context)
 {
     const QString options = context.connection.urlOptions.trimmed();
     if (!options.startsWith(u'?') && !options.startsWith(u'&'))
@@ -257,7 +258,7 @@ void checkLeadingUrlSeparator(const ConnectionContext &context)
                      }));
 }
 
-void checkXmlEscapedUrlOptions(const ConnectionContext &context)
+void checkXmlEscapedUrlOptions(const ConnectionRuleContext &context)
 {
     if (context.connection.urlOptions.contains("&amp;"_L1))
         context.addIssue("urlOptions"_L1, Text::tr("The URL parameters contain \"&amp;\""),
@@ -267,7 +268,7 @@ void checkXmlEscapedUrlOptions(const ConnectionContext &context)
                          }));
 }
 
-void checkMalformedUrlOptions(const ConnectionContext &context)
+void checkMalformedUrlOptions(const ConnectionRuleContext &context)
 {
     if (context.connection.urlOptions.isEmpty())
         return;
@@ -290,10 +291,10 @@ void checkMalformedUrlOptions(const ConnectionContext &context)
 /// `isWide` selects the products whose event tables have ten VARCHAR(4000) columns. In those
 /// products, only records above about 30 kB are affected.
 template <bool isWide>
-void checkRewriteBatchedStatements(const ConnectionContext &context)
+void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
 {
     const QString option = u"rewriteBatchedStatements"_s;
-    if (context.input.profile == nullptr || hasWideRecords(*context.input.profile) != isWide ||
+    if (context.input.profile == nullptr || hasWideEventTables(*context.input.profile) != isWide ||
         context.driver().isNewConnectorJ() || context.connection.driverClass == kConnectorJ8Class ||
         urlOption(context.connection.urlOptions, option).toLower() != "true"_L1)
         return;
@@ -307,13 +308,13 @@ void checkRewriteBatchedStatements(const ConnectionContext &context)
         }));
 }
 
-bool usesMariaDbDriver(const ConnectionContext &context)
+bool usesMariaDbDriver(const ConnectionRuleContext &context)
 {
     return context.driver().kind == JarKind::MariaDbDriver ||
            context.connection.driverClass.contains("mariadb"_L1, Qt::CaseInsensitive);
 }
 
-void checkMariaDbDriverVersion(const ConnectionContext &context)
+void checkMariaDbDriverVersion(const ConnectionRuleContext &context)
 {
     const JarInfo jar = context.driver();
     if (!usesMariaDbDriver(context) || !isUnsupportedMariaDbDriver(jar.version))
@@ -330,28 +331,28 @@ void checkMariaDbDriverVersion(const ConnectionContext &context)
                     }));
 }
 
-void checkMariaDbUrlOptions(const ConnectionContext &context)
+void checkMariaDbUrlOptions(const ConnectionRuleContext &context)
 {
     if (!usesMariaDbDriver(context))
         return;
-    const QStringList missing =
+    const QStringList missingUrlParameters =
         missingMariaDbOptions(context.driver().version, context.connection.urlOptions);
-    if (missing.isEmpty())
+    if (missingUrlParameters.isEmpty())
         return;
     context.addIssue(
         "urlOptions"_L1, Text::tr("MariaDB Connector/J requires URL parameters"),
         Text::tr("Without them, analytics does not recognize the database. MySQL Connector/J also "
                  "supports MariaDB."),
-        context.fix(Text::tr("Add %1").arg(missing.join(u'&')),
-                    [missing](DatabaseConnection &changed) {
+        context.fix(Text::tr("Add %1").arg(missingUrlParameters.join(u'&')),
+                    [missingUrlParameters](DatabaseConnection &changed) {
                         changed.urlOptions += (changed.urlOptions.isEmpty() ? QString() : u"&"_s) +
-                                              missing.join(u'&');
+                                              missingUrlParameters.join(u'&');
                     }));
 }
 
 /// Returns the server type to which the connection's driver class belongs, or
 /// nullptr if the class is unknown.
-const DatabaseType *serverTypeOfDriverClass(const ConnectionContext &context)
+const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
     for (const DatabaseType &type : databaseTypes())
@@ -360,7 +361,7 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionContext &context)
     return nullptr;
 }
 
-void checkDriverClassMatchesServer(const ConnectionContext &context)
+void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
 {
     const DatabaseType &connectionType = *context.connection.type;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);
@@ -372,7 +373,7 @@ void checkDriverClassMatchesServer(const ConnectionContext &context)
             {}, driverClassFix(context, connectionType.driverClasses.front()));
 }
 
-void checkUnknownDriverClass(const ConnectionContext &context)
+void checkUnknownDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
     if (name.isEmpty() || serverTypeOfDriverClass(context) != nullptr ||
@@ -385,7 +386,7 @@ void checkUnknownDriverClass(const ConnectionContext &context)
                        context.driver().isNewConnectorJ() ? kConnectorJ8Class : kConnectorJ5Class));
 }
 
-void checkDeprecatedDriverClass(const ConnectionContext &context)
+void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
 {
     if (context.driver().isNewConnectorJ() && context.connection.driverClass == kConnectorJ5Class)
         context.addIssue("driverClass"_L1,
@@ -395,20 +396,20 @@ void checkDeprecatedDriverClass(const ConnectionContext &context)
                          driverClassFix(context, kConnectorJ8Class));
 }
 
-void checkDriverClassIsInJar(const ConnectionContext &context)
+void checkDriverClassIsInJar(const ConnectionRuleContext &context)
 {
     const JarInfo jar = context.driver();
     const QString name = driverClassOf(context.connection, context.connection.url).trimmed();
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
     if ((jar.isOldConnectorJ() && name == kConnectorJ8Class) ||
         (isMariaDb && name.startsWith("com.mysql."_L1)))
-        context.addIssue("driverClass"_L1,
-                         Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
-                         Text::tr("No datasource could connect."),
-                         driverClassFix(context, isMariaDb ? kMariaDbClass : kConnectorJ5Class));
+        context.addIssue(
+            "driverClass"_L1, Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
+            Text::tr("No datasource could connect."),
+            driverClassFix(context, isMariaDb ? kMariaDbDriverClass : kConnectorJ5Class));
 }
 
-void checkMissingDriverJar(const ConnectionContext &context)
+void checkMissingDriverJar(const ConnectionRuleContext &context)
 {
     if (connectionsWithoutDriver(context.input.plan).contains(context.connection) &&
         !context.input.hasInspectedPacks())
@@ -418,10 +419,10 @@ void checkMissingDriverJar(const ConnectionContext &context)
             Text::tr(
                 "Product packs do not include the %1 driver. Without it, no datasource connects.")
                 .arg(context.connection.type->title),
-            driverFix(context.input, context.connection));
+            missingDriverFix(context.input, context.connection));
 }
 
-void checkDriverFileExtension(const ConnectionContext &context)
+void checkDriverFileExtension(const ConnectionRuleContext &context)
 {
     const QString jar = context.connection.driverJar.trimmed();
     if (!jar.isEmpty() && !jar.endsWith(".jar"_L1, Qt::CaseInsensitive))
@@ -431,9 +432,9 @@ void checkDriverFileExtension(const ConnectionContext &context)
             manualFix(Text::tr("Choose the jar file itself")));
 }
 
-void checkMissingOracleService(const ConnectionContext &context)
+void checkMissingOracleService(const ConnectionRuleContext &context)
 {
-    if (context.connection.type->usesUserAsDatabase && needsHost(context) &&
+    if (context.connection.type->usesUserAsDatabase && isHostUsedInAnyJdbcUrl(context) &&
         context.connection.service.isEmpty() && context.connection.sid.isEmpty() &&
         context.connection.url.isEmpty())
         context.addIssue(
@@ -466,8 +467,8 @@ constexpr Rule kConnectionRules[] = {
      "databases, sign-in"},
     {"database.url.secret", Severity::Error, checkEachConnection<checkPasswordInJdbcUrls>,
      "databases, sign-in"},
-    {"mysql.url-options.leading", Severity::Error, checkEachConnection<checkLeadingUrlSeparator>,
-     "databases, jdbc url"},
+    {"mysql.url-options.leading", Severity::Error,
+     checkEachConnection<checkUrlOptionsLeadingSeparator>, "databases, jdbc url"},
     {"mysql.url-options.escaped", Severity::Error, checkEachConnection<checkXmlEscapedUrlOptions>,
      "databases, jdbc url"},
     {"mysql.url-options.malformed", Severity::Error,

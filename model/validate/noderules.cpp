@@ -12,10 +12,10 @@ namespace das {
 
 namespace {
 
-using CheckNode = void (*)(const ClusterPlan &plan, qsizetype index, Issues &issues);
+using NodeCheckFunction = void (*)(const ClusterPlan &plan, qsizetype index, Issues &issues);
 
 /// Turns a check of a single node into a rule that checks every node.
-template <CheckNode check>
+template <NodeCheckFunction check>
 void checkEachNode(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
@@ -25,7 +25,7 @@ void checkEachNode(const RuleInput &input, Issues &issues)
 /// Returns the index of the first node before `index` that conflicts with the node at `index`
 /// according to `conflicts`, or -1 if there is none.
 template <typename Conflicts>
-qsizetype findEarlierConflict(const ClusterPlan &plan, qsizetype index, Conflicts conflicts)
+qsizetype findEarlierConflictingNode(const ClusterPlan &plan, qsizetype index, Conflicts conflicts)
 {
     for (qsizetype i = 0; i < index; ++i)
         if (conflicts(plan.nodes[i], plan.nodes[index]))
@@ -38,27 +38,28 @@ qsizetype findEarlierConflict(const ClusterPlan &plan, qsizetype index, Conflict
 ///
 /// A hash table avoids comparing all pairs, because the wizard validates on every keystroke.
 template <typename IsConflict, typename Report>
-void forEachDuplicate(const ClusterPlan &plan, QString NodePlan::*text, IsConflict isConflict,
-                      Report report)
+void forEachDuplicateNodeValue(const ClusterPlan &plan, QString NodePlan::*text,
+                               IsConflict isConflict, Report report)
 {
-    QHash<QString, QList<qsizetype>> indexesByText;
+    QHash<QString, QList<qsizetype>> nodeIndexesByValue;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodePlan &node = plan.nodes[i];
         if ((node.*text).isEmpty())
             continue;
-        QList<qsizetype> &indexesWithSameText = indexesByText[(node.*text).toCaseFolded()];
-        const auto other = std::ranges::find_if(indexesWithSameText, [&](qsizetype index) {
+        QList<qsizetype> &nodeIndexesWithEqualValue =
+            nodeIndexesByValue[(node.*text).toCaseFolded()];
+        const auto other = std::ranges::find_if(nodeIndexesWithEqualValue, [&](qsizetype index) {
             return isConflict(plan.nodes[index], node);
         });
-        if (other != indexesWithSameText.end())
+        if (other != nodeIndexesWithEqualValue.end())
             report(*other, i);
-        indexesWithSameText.append(i);
+        nodeIndexesWithEqualValue.append(i);
     }
 }
 
 /// Returns true if `id` is a valid node ID. IDs become names of zip files and Ansible hosts, and
 /// Ansible reserves "all" and "ungrouped" for its built-in groups.
-bool isNodeId(const QString &id)
+bool isValidNodeId(const QString &id)
 {
     static const QRegularExpression pattern(u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,63}\\z"_s);
     return pattern.match(id).hasMatch() && id != "all"_L1 && id != "ungrouped"_L1;
@@ -67,14 +68,14 @@ bool isNodeId(const QString &id)
 /// Returns `preferredId`, with a number appended if another node already has that ID.
 QString makeUniqueNodeId(const ClusterPlan &plan, qsizetype index, const QString &preferredId)
 {
-    const auto isTaken = [&plan, index](const QString &id) {
+    const auto isIdTaken = [&plan, index](const QString &id) {
         for (qsizetype i = 0; i < plan.nodes.size(); ++i)
             if (i != index && plan.nodes[i].id.compare(id, Qt::CaseInsensitive) == 0)
                 return true;
         return false;
     };
     QString id = preferredId;
-    for (int number = 2; isTaken(id); ++number)
+    for (int number = 2; isIdTaken(id); ++number)
         id = preferredId.left(60) + QString::number(number);
     return id;
 }
@@ -82,14 +83,14 @@ QString makeUniqueNodeId(const ClusterPlan &plan, qsizetype index, const QString
 void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString id = plan.nodes[index].id;
-    if (isNodeId(id))
+    if (isValidNodeId(id))
         return;
     static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9._-]+|\\A[._-]+"_s);
     QString preferredId = QString(id).remove(invalidCharacters).left(64);
-    if (!isNodeId(preferredId))
+    if (!isValidNodeId(preferredId))
         preferredId = u"node"_s + QString::number(index + 1);
     const QString newId = makeUniqueNodeId(plan, index, preferredId);
-    const auto rename = [index, id, newId](ClusterPlan &changed) {
+    const auto renameNode = [index, id, newId](ClusterPlan &changed) {
         if (index >= changed.nodes.size())
             return;
         changed.nodes[index].id = newId;
@@ -101,13 +102,13 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
                             : Text::tr("\"%1\" is not a valid node name").arg(id),
                Text::tr("Use at most 64 letters, digits, dots, underscores and hyphens. Start "
                         "with a letter or digit."),
-               {Text::tr("Rename it to %1").arg(newId), rename});
+               {Text::tr("Rename it to %1").arg(newId), renameNode});
 }
 
 void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 {
     const auto alwaysConflict = [](const NodePlan &, const NodePlan &) { return true; };
-    forEachDuplicate(
+    forEachDuplicateNodeValue(
         input.plan, &NodePlan::id, alwaysConflict, [&](qsizetype /*other*/, qsizetype index) {
             const QString id = input.plan.nodes[index].id;
             static const QRegularExpression digits(u"\\d+\\z"_s);
@@ -215,7 +216,7 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
     const auto areOnDifferentHosts = [](const NodePlan &a, const NodePlan &b) {
         return a.ip != b.ip;
     };
-    forEachDuplicate(
+    forEachDuplicateNodeValue(
         plan, &NodePlan::hostName, areOnDifferentHosts, [&](qsizetype other, qsizetype index) {
             issues.add(nodeKey(index, "hostName"_L1),
                        Text::tr("%1 and %2 have the same host name, %3")
@@ -266,7 +267,7 @@ void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &iss
 void checkDuplicateHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const qsizetype other =
-        findEarlierConflict(plan, index, [](const NodePlan &a, const NodePlan &b) {
+        findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
             return !b.home.isEmpty() && !b.ip.isEmpty() && a.ip == b.ip &&
                    QDir::cleanPath(a.home) == QDir::cleanPath(b.home);
         });
@@ -309,7 +310,7 @@ void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Iss
 void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const qsizetype other =
-        findEarlierConflict(plan, index, [](const NodePlan &a, const NodePlan &b) {
+        findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
             return !b.database.isEmpty() && a.database == b.database &&
                    a.databaseSchema == b.databaseSchema && a.databaseUrl == b.databaseUrl;
         });
@@ -322,7 +323,7 @@ void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issue
                defaultLocalDatabaseFix(plan, index));
 }
 
-void checkLocalDatabaseIsNotShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString name = plan.nodes[index].database;
     const Database localRegistry = localRegistryDatabase(plan, plan.nodes[index]);
@@ -372,7 +373,7 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
 {
     constexpr int kMinimumHeapMegabytes = 256;
     const QString &size = plan.nodes[index].heapSize;
-    if (!size.isEmpty() && megabytesOf(size) < kMinimumHeapMegabytes)
+    if (!size.isEmpty() && heapSizeInMegabytes(size) < kMinimumHeapMegabytes)
         issues.add(
             nodeKey(index, "heapSize"_L1),
             Text::tr("The heap size of %1 is not valid: %2").arg(nodeLabel(plan, index), size),
@@ -391,11 +392,11 @@ void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
         const NodePlan &node = input.plan.nodes[i];
         if (!node.snapshot.isEmpty() || !node.templateNodeId.isEmpty())
             continue;
-        const auto nodeWithSameRoles =
+        const auto templateWithMatchingRoles =
             std::ranges::find(nodesWithSnapshot, node.roles, &NodePlan::roles);
-        const QString suggestedTemplateId = nodeWithSameRoles == nodesWithSnapshot.end()
+        const QString suggestedTemplateId = templateWithMatchingRoles == nodesWithSnapshot.end()
                                                 ? nodesWithSnapshot.first().id
-                                                : nodeWithSameRoles->id;
+                                                : templateWithMatchingRoles->id;
         issues.add(nodeKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
@@ -444,7 +445,7 @@ constexpr Rule kNodeRules[] = {
      "databases, jdbc url"},
     {"node.database.shared", Severity::Error, checkEachNode<checkDuplicateLocalDatabase>,
      "registry, local registry"},
-    {"node.database.of-cluster", Severity::Error, checkEachNode<checkLocalDatabaseIsNotShared>,
+    {"node.database.of-cluster", Severity::Error, checkEachNode<checkLocalDatabaseNameClash>,
      "registry, local registry"},
     {"node.database.secret", Severity::Error, checkEachNode<checkPasswordInLocalDatabaseUrl>,
      "databases, sign-in"},

@@ -23,7 +23,7 @@ struct InspectedPack {
     /// The index of the node that owns the installation folder, or -1 for the product pack.
     qsizetype nodeIndex = -1;
 
-    bool isHome() const { return nodeIndex >= 0; }
+    bool isInstallationFolder() const { return nodeIndex >= 0; }
 };
 
 /// Returns the product pack and the installation folders that contain the plan's product.
@@ -79,7 +79,7 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        if (!pack.isHome() && !pack.survey.missingFiles.isEmpty())
+        if (!pack.isInstallationFolder() && !pack.survey.missingFiles.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 is missing in the product pack")
                            .arg(summarizeNames(pack.survey.missingFiles)),
@@ -89,19 +89,21 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 
 /// Reports installation folders that do not contain the plan's complete product. This is only a
 /// warning: it prevents deploying to the folder, but not creating node bundles.
-void checkHomeContainsProduct(const RuleInput &input, Issues &issues)
+void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home == input.packs.homes.constEnd())
             continue;
-        const bool isOtherProduct = home->isUsable() && home->productId != input.plan.product;
-        if (home->isUsable() && !isOtherProduct && home->missingFiles.isEmpty())
+        const bool differsFromPlannedProduct =
+            home->isUsable() && home->productId != input.plan.product;
+        if (home->isUsable() && !differsFromPlannedProduct && home->missingFiles.isEmpty())
             continue;
         const QString reason =
             !home->isUsable() ? home->problem
-            : isOtherProduct  ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
-                              : Text::tr("%1 is missing.").arg(summarizeNames(home->missingFiles));
+            : differsFromPlannedProduct
+                ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
+                : Text::tr("%1 is missing.").arg(summarizeNames(home->missingFiles));
         issues.add(nodeKey(i, "home"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
                        .arg(nodeLabel(input.plan, i), productTitleOf(input.plan.product)),
@@ -118,7 +120,7 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
         if (!pack.survey.nodeId)
             continue;
         const QString detail = Text::tr("Indexers treat nodes with the same ID as one node.");
-        if (!pack.isHome()) {
+        if (!pack.isInstallationFolder()) {
             issues.add(
                 pack.planKey,
                 Text::tr("The product pack has been started: every node would get its node ID, %1")
@@ -127,14 +129,15 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
                 manualFix(Text::tr("Use a pack that was never started, or delete the file")));
             continue;
         }
-        const auto owner = nodeIndexByIndexerId.constFind(pack.survey.nodeId->id);
-        if (owner == nodeIndexByIndexerId.constEnd())
+        const auto firstNodeWithIndexerId = nodeIndexByIndexerId.constFind(pack.survey.nodeId->id);
+        if (firstNodeWithIndexerId == nodeIndexByIndexerId.constEnd())
             nodeIndexByIndexerId.insert(pack.survey.nodeId->id, pack.nodeIndex);
         else
             issues.add(
                 pack.planKey,
                 Text::tr("%1 and %2 have the same node ID")
-                    .arg(nodeLabel(input.plan, *owner), nodeLabel(input.plan, pack.nodeIndex)),
+                    .arg(nodeLabel(input.plan, *firstNodeWithIndexerId),
+                         nodeLabel(input.plan, pack.nodeIndex)),
                 detail,
                 manualFix(
                     Text::tr("Delete %1 in the installation folder of %2 before it starts")
@@ -142,12 +145,12 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports a running server, and a product pack that has been started before. An original product
-/// pack contains no wso2carbon.pid.
+/// Reports a wso2carbon.pid file, which the server creates when it starts. The file indicates a
+/// running server, or a product pack that is no longer freshly unpacked.
 void checkPidFiles(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        if (!pack.survey.processId || (pack.isHome() && !pack.survey.isRunning))
+        if (!pack.survey.processId || (pack.isInstallationFolder() && !pack.survey.isRunning))
             continue;
         if (pack.survey.isRunning)
             issues.add(pack.planKey,
@@ -181,14 +184,15 @@ void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        for (const InvalidDatasourceFile &copy : pack.survey.invalidDatasourceFiles)
+        for (const InvalidDatasourceFile &invalidFile : pack.survey.invalidDatasourceFiles)
             issues.add(
                 pack.planKey,
-                copy.duplicateDatasourceNames.isEmpty()
+                invalidFile.duplicateDatasourceNames.isEmpty()
                     ? Text::tr("%1: the server also loads %2, which is not valid XML")
-                          .arg(pack.name, copy.file)
+                          .arg(pack.name, invalidFile.file)
                     : Text::tr("%1: the server also loads %2, which defines %3 again")
-                          .arg(pack.name, copy.file, summarizeNames(copy.duplicateDatasourceNames)),
+                          .arg(pack.name, invalidFile.file,
+                               summarizeNames(invalidFile.duplicateDatasourceNames)),
                 Text::tr("The server loads every *-datasources.xml in that folder, and no further "
                          "datasource after such an error."),
                 manualFix(Text::tr(
@@ -212,9 +216,9 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
                              "an older version")));
 }
 
-/// Reports nodes that would never join the cluster because the plan leaves their membership
-/// settings unchanged (Membership::Keep) while they still have WSO2's defaults: multicast and the
-/// single member 127.0.0.1 (facts: clustering, members).
+/// Reports nodes that could never join the cluster. This happens if a node still has WSO2's default
+/// membership settings (multicast, member 127.0.0.1) and the plan is set to keep the existing
+/// settings (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
@@ -224,10 +228,11 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
                input.packs.homes.value(node.home).editedFiles.isEmpty();
     };
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        const bool isUsed = pack.isHome()
-                                ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
-                                : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
-        if (isUsed && pack.survey.editedFiles.filter(u"axis2.xml"_s).isEmpty())
+        const bool isUsedByPlan =
+            pack.isInstallationFolder()
+                ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
+                : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
+        if (isUsedByPlan && pack.survey.editedFiles.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
@@ -239,7 +244,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 
 /// Reports that a two-node cluster relies on a third server for its majority (quorum). That server
 /// is not in the plan, so the user must update it manually (facts: clustering, split brain).
-void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
+void checkQuorumServerNotInPlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
         std::ranges::any_of(input.packs.homes, &PackSurvey::isQuorumEnabled))
@@ -272,7 +277,8 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
     const InspectedPack *first = nullptr;
     const std::vector<InspectedPack> packs = inspectedPacksOf(input);
     for (const InspectedPack &pack : packs) {
-        if (!pack.isHome() || !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
+        if (!pack.isInstallationFolder() ||
+            !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
             continue;
         if (first == nullptr)
             first = &pack;
@@ -292,13 +298,14 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        if (pack.isHome() || (pack.survey.editedFiles.isEmpty() && !pack.survey.containsNodeBundle))
+        if (pack.isInstallationFolder() ||
+            (pack.survey.editedFiles.isEmpty() && !pack.survey.containsNodeBundle))
             continue;
-        const QString evidence = pack.survey.editedFiles.isEmpty()
-                                     ? Text::tr("it contains a das-setup folder")
-                                     : summarizeNames(pack.survey.editedFiles);
+        const QString modificationEvidence = pack.survey.editedFiles.isEmpty()
+                                                 ? Text::tr("it contains a das-setup folder")
+                                                 : summarizeNames(pack.survey.editedFiles);
         issues.add(pack.planKey,
-                   Text::tr("The product pack was configured before: %1").arg(evidence),
+                   Text::tr("The product pack was configured before: %1").arg(modificationEvidence),
                    Text::tr("Every node would get these settings, unless the plan changes them."),
                    manualFix(Text::tr(
                        "Use the original pack. For installed nodes, import their snapshots")));
@@ -309,7 +316,7 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 /// another node (NodePlan::templateNodeId) gets them from that node instead.
 bool suppliesJarsToNode(const RuleInput &input, const InspectedPack &pack)
 {
-    if (pack.isHome())
+    if (pack.isInstallationFolder())
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
                !pack.survey.editedFiles.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
@@ -327,33 +334,35 @@ struct MissingJarGroup {
     /// this is the folder's own setting, such as "nodes/1/home". Otherwise it is `groupPlanKey`.
     QString planKey(const QString &groupPlanKey) const
     {
-        return hasSinglePack() && packs.first()->isHome() ? packs.first()->planKey : groupPlanKey;
+        return hasSinglePack() && packs.first()->isInstallationFolder() ? packs.first()->planKey
+                                                                        : groupPlanKey;
     }
     /// Returns the subject of the message, such as "The installation folder of receiver1".
     QString messageSubject(const ClusterPlan &plan) const
     {
         QStringList nodes;
         for (const InspectedPack *pack : packs)
-            nodes.append(pack->isHome() ? nodeLabel(plan, pack->nodeIndex) : pack->name);
+            nodes.append(pack->isInstallationFolder() ? nodeLabel(plan, pack->nodeIndex)
+                                                      : pack->name);
         return hasSinglePack()
                    ? packs.first()->name
                    : Text::tr("The installation folders of %1").arg(summarizeNames(nodes));
     }
 };
 
-/// Groups `packs` by the result of `describeMissing`, which is empty if a pack lacks nothing. The
-/// product pack is never grouped with installation folders.
+/// Groups `packs` by the result of `describeMissingJars`, which is empty if a pack lacks nothing.
+/// The product pack is never grouped with installation folders.
 QList<MissingJarGroup>
 groupByMissingJars(const RuleInput &input, const std::vector<InspectedPack> &packs,
-                   const std::function<QString(const InspectedPack &)> &describeMissing)
+                   const std::function<QString(const InspectedPack &)> &describeMissingJars)
 {
     QList<MissingJarGroup> groups;
     for (const InspectedPack &pack : packs) {
         const QString missingJars =
-            suppliesJarsToNode(input, pack) ? describeMissing(pack) : QString();
+            suppliesJarsToNode(input, pack) ? describeMissingJars(pack) : QString();
         const auto existingGroup = std::ranges::find_if(groups, [&](const MissingJarGroup &group) {
             return group.missingJars == missingJars &&
-                   group.packs.first()->isHome() == pack.isHome();
+                   group.packs.first()->isInstallationFolder() == pack.isInstallationFolder();
         });
         if (missingJars.isEmpty())
             continue;
@@ -376,14 +385,14 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
         };
         for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingDriverOf)) {
             issues.add(
-                group.planKey(connectionKey(connection, "driverJar"_L1)),
+                group.planKey(connectionPlanKey(connection, "driverJar"_L1)),
                 (group.hasSinglePack() ? Text::tr("%1 has no %2 driver")
                                        : Text::tr("%1 have no %2 driver"))
                     .arg(group.messageSubject(input.plan), group.missingJars),
                 Text::tr(
                     "This version loads the %1 driver from %2. Without it, no datasource connects.")
-                    .arg(connection.type->jarPrefix, input.profile->driverFolder),
-                driverFix(input, connection));
+                    .arg(connection.type->driverJarPrefix, input.profile->driverFolder),
+                missingDriverFix(input, connection));
         }
     }
 }
@@ -406,7 +415,7 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
                                           : Text::tr("%1 need SVN client libraries"))
                        .arg(group.messageSubject(input.plan)),
                    Text::tr("Without them, nothing is synchronized.") + u' ' + group.missingJars,
-                   svnClientFix(input));
+                   missingSvnClientFix(input));
     }
 }
 
@@ -414,7 +423,7 @@ constexpr Rule kPackRules[] = {
     {"pack.unusable", Severity::Error, checkUnusableProductPack, "versions, product packs"},
     {"pack.product", Severity::Error, checkPackMatchesProduct, "versions, product packs"},
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
-    {"pack.home", Severity::Warning, checkHomeContainsProduct, "versions, product packs"},
+    {"pack.home", Severity::Warning, checkInstallationHasProduct, "versions, product packs"},
     {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
     {"pack.pid", Severity::Warning, checkPidFiles, "launcher, process id"},
     {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverride, "clustering, hazelcast.xml"},
@@ -423,7 +432,7 @@ constexpr Rule kPackRules[] = {
     {"pack.store-queries", Severity::Warning, checkMissingRecordStoreQueries,
      "databases, older settings"},
     {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members"},
-    {"pack.quorum", Severity::Hint, checkQuorumMemberOutsidePlan, "clustering, split brain"},
+    {"pack.quorum", Severity::Hint, checkQuorumServerNotInPlan, "clustering, split brain"},
     {"pack.mount", Severity::Warning, checkMovedConfigRegistry, "registry, changed mounts"},
     {"pack.mail", Severity::Warning, checkReceiverMailSettings, "event processing, alerts"},
     {"pack.configured", Severity::Warning, checkPreconfiguredProductPack,
@@ -435,7 +444,7 @@ constexpr Rule kPackRules[] = {
 
 } // namespace
 
-bool isPackRule(const QString &ruleId)
+bool isPackContentRule(const QString &ruleId)
 {
     return ruleId.startsWith("pack."_L1);
 }

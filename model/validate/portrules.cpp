@@ -27,8 +27,8 @@ struct PortCollision {
 
 /// Returns the ports that have the same number in both lists, as pairs of pointers into the lists.
 /// Skips a collision of two Hazelcast ports, which checkDuplicateClusterPorts() reports.
-QList<PortCollision> collisionsOf(const QList<EffectivePort> &left,
-                                  const QList<EffectivePort> &right)
+QList<PortCollision> findPortCollisions(const QList<EffectivePort> &left,
+                                        const QList<EffectivePort> &right)
 {
     QList<PortCollision> collisions;
     for (const EffectivePort &leftPort : left)
@@ -42,12 +42,12 @@ QList<PortCollision> collisionsOf(const QList<EffectivePort> &left,
 /// Returns the port numbers that occur more than once in `ports`.
 QList<int> duplicatePortNumbers(const QList<EffectivePort> &ports)
 {
-    QList<int> numbers;
+    QList<int> portNumbers;
     for (qsizetype i = 0; i < ports.size(); ++i)
         for (qsizetype j = i + 1; j < ports.size(); ++j)
-            if (ports[i].number == ports[j].number && !numbers.contains(ports[i].number))
-                numbers.append(ports[i].number);
-    return numbers;
+            if (ports[i].number == ports[j].number && !portNumbers.contains(ports[i].number))
+                portNumbers.append(ports[i].number);
+    return portNumbers;
 }
 
 bool areOnSameHost(const NodePlan &left, const NodePlan &right)
@@ -56,24 +56,24 @@ bool areOnSameHost(const NodePlan &left, const NodePlan &right)
     return !ip.isEmpty() && ip == QStringView(right.ip).trimmed();
 }
 
-QString joinPortNumbers(const QList<int> &numbers)
+QString joinPortNumbers(const QList<int> &portNumbers)
 {
     QStringList texts;
-    for (const int number : numbers)
+    for (const int number : portNumbers)
         texts.append(QString::number(number));
     return texts.join(u", "_s);
 }
 
 QList<int> collidingPortNumbers(const QList<PortCollision> &collisions)
 {
-    QList<int> numbers;
+    QList<int> portNumbers;
     for (const PortCollision &collision : collisions)
-        if (!numbers.contains(collision.number()))
-            numbers.append(collision.number());
-    return numbers;
+        if (!portNumbers.contains(collision.number()))
+            portNumbers.append(collision.number());
+    return portNumbers;
 }
 
-Fix portFix(const RuleInput &input, qsizetype index)
+Fix freeClusterPortFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> port = FreePorts(input.plan, input.profile).findFreeClusterPort(index);
     if (!port)
@@ -83,7 +83,7 @@ Fix portFix(const RuleInput &input, qsizetype index)
         index, [value = *port](NodePlan &node) { node.port = value; });
 }
 
-Fix offsetFix(const RuleInput &input, qsizetype index)
+Fix freePortOffsetFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset = FreePorts(input.plan, input.profile).findFreeOffset(index);
     if (!offset)
@@ -99,7 +99,7 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
         if (!isPort(input.plan.nodes[i].port))
             issues.add(nodeKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
-                       Text::tr("Enter a port from 1 to 65535."), portFix(input, i));
+                       Text::tr("Enter a port from 1 to 65535."), freeClusterPortFix(input, i));
 }
 
 /// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
@@ -117,7 +117,7 @@ void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
                                 QString::number(nodes[j].port)),
                        Text::tr("Hazelcast would move one of them to another port, where other "
                                 "nodes cannot find it."),
-                       portFix(input, j));
+                       freeClusterPortFix(input, j));
             break;
         }
     }
@@ -152,38 +152,40 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        const QList<int> numbers = duplicatePortNumbers(input.ports[i]);
-        if (numbers.isEmpty())
+        const QList<int> portNumbers = duplicatePortNumbers(input.ports[i]);
+        if (portNumbers.isEmpty())
             continue;
         // If the Hazelcast port is involved, the suggested fix changes that port. Otherwise it
         // changes the node's port offset.
-        const bool involvesClusterPort = numbers.contains(node.port);
-        issues.add(
-            nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
-            Text::tr("%1 opens %2 twice").arg(nodeLabel(input.plan, i), joinPortNumbers(numbers)),
-            Text::tr("Two of its services use this port."),
-            involvesClusterPort ? portFix(input, i) : offsetFix(input, i));
+        const bool involvesClusterPort = portNumbers.contains(node.port);
+        issues.add(nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
+                   Text::tr("%1 opens %2 twice")
+                       .arg(nodeLabel(input.plan, i), joinPortNumbers(portNumbers)),
+                   Text::tr("Two of its services use this port."),
+                   involvesClusterPort ? freeClusterPortFix(input, i)
+                                       : freePortOffsetFix(input, i));
     }
 }
 
 /// Returns the message for a port collision, such as "receiver1 and receiver2 both open
 /// 192.0.2.1:10005 (JMX registry, HA management)".
-QString collisionMessage(const ClusterPlan &plan, qsizetype leftNode, qsizetype rightNode,
-                         const QList<PortCollision> &collisions)
+QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
+                         qsizetype secondNodeIndex, const QList<PortCollision> &collisions)
 {
     const PortCollision &first = collisions.first();
-    const QString services = first.left->description == first.right->description
-                                 ? first.left->description
-                                 : first.left->description + u", "_s + first.right->description;
-    const QString portText =
-        u"%1:%2 (%3)"_s.arg(plan.nodes[rightNode].ip, QString::number(first.number()), services);
-    const QString left = nodeLabel(plan, leftNode);
-    const QString right = nodeLabel(plan, rightNode);
-    const qsizetype furtherPortCount = collidingPortNumbers(collisions).size() - 1;
-    if (furtherPortCount == 0)
+    const QString serviceNamesText =
+        first.left->description == first.right->description
+            ? first.left->description
+            : first.left->description + u", "_s + first.right->description;
+    const QString portText = u"%1:%2 (%3)"_s.arg(plan.nodes[secondNodeIndex].ip,
+                                                 QString::number(first.number()), serviceNamesText);
+    const QString left = nodeLabel(plan, firstNodeIndex);
+    const QString right = nodeLabel(plan, secondNodeIndex);
+    const qsizetype additionalCollisionCount = collidingPortNumbers(collisions).size() - 1;
+    if (additionalCollisionCount == 0)
         return Text::tr("%1 and %2 both open %3").arg(left, right, portText);
     return Text::tr("%1 and %2 both open %3, and further ports: %4")
-        .arg(left, right, portText, QString::number(furtherPortCount));
+        .arg(left, right, portText, QString::number(additionalCollisionCount));
 }
 
 /// Reports the port collisions between the nodes at the indexes `left` and `right`, which share a
@@ -193,38 +195,39 @@ void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
 {
     QList<PortCollision> leftClusterPortCollisions;
     QList<PortCollision> rightClusterPortCollisions;
-    QList<PortCollision> offsetCollisions;
-    for (const PortCollision &collision : collisionsOf(input.ports[left], input.ports[right])) {
+    QList<PortCollision> portOffsetCollisions;
+    for (const PortCollision &collision :
+         findPortCollisions(input.ports[left], input.ports[right])) {
         if (isHazelcastPort(*collision.left))
             leftClusterPortCollisions.append(collision);
         else if (isHazelcastPort(*collision.right))
             rightClusterPortCollisions.append(collision);
         else if (!reportedPorts.contains(collision.number()))
-            offsetCollisions.append(collision);
+            portOffsetCollisions.append(collision);
     }
-    for (const int number : collidingPortNumbers(offsetCollisions))
+    for (const int number : collidingPortNumbers(portOffsetCollisions))
         reportedPorts.insert(number);
     // The port offset does not shift the Hazelcast port, so the suggested fix for this collision
     // changes the Hazelcast port itself.
-    const auto reportClusterPort = [&](const QList<PortCollision> &collisions,
-                                       qsizetype nodeIndex) {
+    const auto reportClusterPortCollisions = [&](const QList<PortCollision> &collisions,
+                                                 qsizetype nodeIndex) {
         if (!collisions.isEmpty())
             issues.add(
                 nodeKey(nodeIndex, "port"_L1),
                 collisionMessage(input.plan, left, right, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
-                portFix(input, nodeIndex));
+                freeClusterPortFix(input, nodeIndex));
     };
-    reportClusterPort(leftClusterPortCollisions, left);
-    reportClusterPort(rightClusterPortCollisions, right);
-    if (!offsetCollisions.isEmpty())
+    reportClusterPortCollisions(leftClusterPortCollisions, left);
+    reportClusterPortCollisions(rightClusterPortCollisions, right);
+    if (!portOffsetCollisions.isEmpty())
         issues.add(nodeKey(right, "portOffset"_L1),
-                   collisionMessage(input.plan, left, right, offsetCollisions),
+                   collisionMessage(input.plan, left, right, portOffsetCollisions),
                    Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
                             "need different port offsets.")
-                       .arg(joinPortNumbers(collidingPortNumbers(offsetCollisions))),
-                   offsetFix(input, right));
+                       .arg(joinPortNumbers(collidingPortNumbers(portOffsetCollisions))),
+                   freePortOffsetFix(input, right));
 }
 
 /// Reports port collisions for every pair of nodes on the same host. If more than two nodes open a

@@ -6,6 +6,6 @@ namespace das {
 
 /// Returns the documented product behaviour that explains why the validation rule `ruleId` exists,
 /// or nullptr if there is no such rule.
-const ProductFact *factForRule(const QString &ruleId);
+const ProductFact *documentationForRule(const QString &ruleId);
 
 } // namespace das

@@ -53,10 +53,10 @@ struct RuleInput {
 
 /// Returns a fix that selects a suitable JDBC driver found on this computer. If there is none, the
 /// fix is an instruction to download one.
-Fix driverFix(const RuleInput &input, const DatabaseConnection &connection);
+Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connection);
 /// Returns a fix that selects the SVN client libraries found on this computer. If any are missing,
 /// the fix is an instruction to download them.
-Fix svnClientFix(const RuleInput &input);
+Fix missingSvnClientFix(const RuleInput &input);
 
 /// One row of a rule table. To add a rule, add a function and a row in the file for its topic.
 struct Rule {

@@ -78,27 +78,28 @@ bool isHostName(QStringView text)
         u"\\A[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
         "(?:\\.[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?)*\\z"_s);
     // A host name never ends in a numeric label, so such a text must be a valid IPv4 address.
-    static const QRegularExpression numericLastLabel(u"(?:\\A|\\.)[0-9]+\\z"_s);
+    static const QRegularExpression numericLastLabelPattern(u"(?:\\A|\\.)[0-9]+\\z"_s);
     return text.size() <= 253 && matches(pattern, text) &&
-           (isIpv4(text) || !matches(numericLastLabel, text));
+           (isIpv4(text) || !matches(numericLastLabelPattern, text));
 }
 
 bool isAbsolutePath(QStringView path)
 {
-    static const QRegularExpression windowsRoot(u"\\A(?:[A-Za-z]:[\\\\/]|\\\\\\\\)"_s);
-    return path.startsWith(u'/') || matches(windowsRoot, path);
+    static const QRegularExpression windowsRootPattern(u"\\A(?:[A-Za-z]:[\\\\/]|\\\\\\\\)"_s);
+    return path.startsWith(u'/') || matches(windowsRootPattern, path);
 }
 
 QString hostOf(QStringView endpoint)
 {
-    const qsizetype colon = endpoint.lastIndexOf(u':');
-    return (colon < 0 ? endpoint : endpoint.first(colon)).toString();
+    const qsizetype colonIndex = endpoint.lastIndexOf(u':');
+    return (colonIndex < 0 ? endpoint : endpoint.first(colonIndex)).toString();
 }
 
 bool isEndpoint(QStringView text)
 {
-    const qsizetype colon = text.lastIndexOf(u':');
-    return colon > 0 && isHostName(text.first(colon)) && isPort(text.sliced(colon + 1).toInt());
+    const qsizetype colonIndex = text.lastIndexOf(u':');
+    return colonIndex > 0 && isHostName(text.first(colonIndex)) &&
+           isPort(text.sliced(colonIndex + 1).toInt());
 }
 
 bool isDatabaseName(QStringView name)
@@ -107,7 +108,7 @@ bool isDatabaseName(QStringView name)
     return matches(pattern, name);
 }
 
-bool haveDifferentHomes(const QList<NodePlan> &nodes)
+bool haveDifferentHomePaths(const QList<NodePlan> &nodes)
 {
     QSet<QString> homes;
     for (const NodePlan &node : nodes) {
@@ -117,7 +118,7 @@ bool haveDifferentHomes(const QList<NodePlan> &nodes)
     return homes.size() > 1;
 }
 
-bool hasWideRecords(const ProductProfile &profile)
+bool hasWideEventTables(const ProductProfile &profile)
 {
     return !profile.id.startsWith("wso2das-"_L1);
 }
@@ -142,10 +143,11 @@ QString withoutUrlOption(const QString &urlOptions, const QString &name)
 
 bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
 {
-    const auto isInRange = [&version](const QVersionNumber &from, const QVersionNumber &until) {
+    const auto isVersionInRange = [&version](const QVersionNumber &from,
+                                             const QVersionNumber &until) {
         return version >= from && version < until;
     };
-    return isInRange({1, 8}, {2, 0}) || isInRange({2, 4, 0}, {2, 4, 4}) ||
+    return isVersionInRange({1, 8}, {2, 0}) || isVersionInRange({2, 4, 0}, {2, 4, 4}) ||
            version.majorVersion() >= 4;
 }
 

@@ -46,7 +46,7 @@ bool isEndpoint(QStringView text);
 bool isDatabaseName(QStringView name);
 /// Returns true if the product stores events in tables with ten VARCHAR(4000) columns, as defined
 /// in its original rdbms-config.xml. All products except WSO2 DAS itself do.
-bool hasWideRecords(const ProductProfile &profile);
+bool hasWideEventTables(const ProductProfile &profile);
 /// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
 /// empty string if it is absent. Parameter names are case-insensitive.
 QString urlOption(const QString &urlOptions, const QString &name);
@@ -61,6 +61,6 @@ QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &
 /// The path that WSO2's guides use for Spark's symbolic link to the installation folder.
 inline constexpr QLatin1StringView kDefaultSparkLink{"/home/das_symlink"};
 /// Returns true if the installation folders of `nodes` have different paths. Ignores empty paths.
-bool haveDifferentHomes(const QList<NodePlan> &nodes);
+bool haveDifferentHomePaths(const QList<NodePlan> &nodes);
 
 } // namespace das

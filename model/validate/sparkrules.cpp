@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-Fix masterCountFix(qsizetype count)
+Fix setMasterCountFix(qsizetype count)
 {
     return {Text::tr("Use %1").arg(count),
             [count](ClusterPlan &plan) { plan.spark.masterCount = int(count); }};
@@ -21,21 +21,21 @@ Fix masterCountFix(qsizetype count)
 /// have registered (facts: spark, masters).
 void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
 {
-    const qsizetype analyzers = input.plan.nodesWith(Role::Analyzer).size();
-    if (analyzers > 0 && input.plan.spark.masterCount > analyzers)
+    const qsizetype analyzerCount = input.plan.nodesWith(Role::Analyzer).size();
+    if (analyzerCount > 0 && input.plan.spark.masterCount > analyzerCount)
         issues.add(u"spark/masterCount"_s,
                    Text::tr("More Spark masters than analyzers: %1 for %2")
                        .arg(input.plan.spark.masterCount)
-                       .arg(analyzers),
+                       .arg(analyzerCount),
                    Text::tr("Spark waits for all its masters, so it would never start."),
-                   masterCountFix(analyzers));
+                   setMasterCountFix(analyzerCount));
 }
 
 void checkTooFewSparkMasters(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount < 1)
         issues.add(u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
-                   masterCountFix(
+                   setMasterCountFix(
                        std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
 }
 
@@ -43,7 +43,7 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount == 1 && input.plan.nodesWith(Role::Analyzer).size() > 1)
         issues.add(u"spark/masterCount"_s, Text::tr("No standby Spark master"),
-                   Text::tr("There are enough analyzers for two masters."), masterCountFix(2));
+                   Text::tr("There are enough analyzers for two masters."), setMasterCountFix(2));
 }
 
 void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
@@ -62,7 +62,7 @@ void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
 /// (facts: spark, settings).
 void checkMissingSparkLink(const RuleInput &input, Issues &issues)
 {
-    if (haveDifferentHomes(input.plan.nodesWith(Role::Analyzer)) &&
+    if (haveDifferentHomePaths(input.plan.nodesWith(Role::Analyzer)) &&
         input.plan.spark.symbolicLink.isEmpty())
         issues.add(u"spark/symbolicLink"_s,
                    Text::tr("The installation folders of the analyzers differ"),
@@ -71,15 +71,16 @@ void checkMissingSparkLink(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
 }
 
-/// Reports the first analyzer that needs the folder of another analyzer as a link. Without the link
-/// of the plan, checkMissingSparkLink() reports the different folders.
-void checkDifferentAnalyzerHomes(const RuleInput &input, Issues &issues)
+/// Reports the first analyzer that needs a symbolic link at the installation path of another
+/// analyzer. If the plan sets no `spark.symbolicLink`, checkMissingSparkLink() reports the
+/// different paths instead.
+void checkAnalyzerPathsNeedLinks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        const QStringList homes = linkedHomes(input.plan, node);
+        const QStringList homes = requiredSparkLinkPaths(input.plan, node);
         if (node.home.isEmpty() || homes.isEmpty())
             continue;
         issues.add(
@@ -93,7 +94,7 @@ void checkDifferentAnalyzerHomes(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkSparkLinkDiffersFromHome(const RuleInput &input, Issues &issues)
+void checkSparkLinkIsNotInstallPath(const RuleInput &input, Issues &issues)
 {
     const QString link = QDir::cleanPath(input.plan.spark.symbolicLink);
     if (input.plan.spark.symbolicLink.isEmpty() ||
@@ -111,13 +112,13 @@ void checkSparkLinkOnSharedHost(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
-    const QList<NodePlan> analyzers = input.plan.nodesWith(Role::Analyzer);
-    for (qsizetype j = 1; j < analyzers.size(); ++j)
+    const QList<NodePlan> analyzerCount = input.plan.nodesWith(Role::Analyzer);
+    for (qsizetype j = 1; j < analyzerCount.size(); ++j)
         for (qsizetype i = 0; i < j; ++i)
-            if (!analyzers[j].ip.isEmpty() && analyzers[i].ip == analyzers[j].ip) {
+            if (!analyzerCount[j].ip.isEmpty() && analyzerCount[i].ip == analyzerCount[j].ip) {
                 issues.add(u"spark/symbolicLink"_s,
                            Text::tr("%1 and %2 use the same link on %3")
-                               .arg(analyzers[i].id, analyzers[j].id, analyzers[j].ip),
+                               .arg(analyzerCount[i].id, analyzerCount[j].id, analyzerCount[j].ip),
                            Text::tr("It can point to only one installation folder."),
                            manualFix(Text::tr("Move the analyzers to different hosts")));
                 return;
@@ -131,11 +132,11 @@ constexpr Rule kSparkRules[] = {
     {"spark.symbolic-link.not-absolute", Severity::Error, checkSparkLinkIsAbsolute,
      "spark, symbolic link"},
     {"spark.symbolic-link.missing", Severity::Error, checkMissingSparkLink, "spark, symbolic link"},
-    {"spark.symbolic-link.is-home", Severity::Error, checkSparkLinkDiffersFromHome,
+    {"spark.symbolic-link.is-home", Severity::Error, checkSparkLinkIsNotInstallPath,
      "spark, symbolic link"},
     {"spark.symbolic-link.shared", Severity::Warning, checkSparkLinkOnSharedHost,
      "spark, symbolic link"},
-    {"spark.home.different", Severity::Hint, checkDifferentAnalyzerHomes,
+    {"spark.home.different", Severity::Hint, checkAnalyzerPathsNeedLinks,
      "spark, different folders"},
 };
 

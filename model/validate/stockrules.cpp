@@ -13,8 +13,8 @@ constexpr qint64 kExpiryWarningDays = 90;
 /// Adds one issue that lists all nodes whose installation folder satisfies `isAffected`. The node
 /// names replace %1 in `message`.
 template <typename Predicate>
-void addIssueForHomes(const RuleInput &input, Issues &issues, Predicate isAffected,
-                      const QString &message, const QString &detail, const QString &fix)
+void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate isAffected,
+                              const QString &message, const QString &detail, const QString &fix)
 {
     QStringList nodes;
     QString planKey;
@@ -33,7 +33,7 @@ void addIssueForHomes(const RuleInput &input, Issues &issues, Predicate isAffect
 
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
-    addIssueForHomes(
+    addIssueForAffectedNodes(
         input, issues, [](const PackSurvey &home) { return home.hasDefaultAdminPassword; },
         Text::tr("The administrator still has the default password, admin: %1"),
         Text::tr("Anyone could sign in to the management console."),
@@ -48,7 +48,7 @@ QString keyReplacementInstruction()
 
 void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 {
-    addIssueForHomes(
+    addIssueForAffectedNodes(
         input, issues,
         [](const PackSurvey &home) { return home.certificate && home.certificate->isStock; },
         Text::tr("The server still has the default private key: %1"),
@@ -58,11 +58,11 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 
 void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 {
-    addIssueForHomes(
+    addIssueForAffectedNodes(
         input, issues,
         [](const PackSurvey &home) {
-            const bool isReportedAsDefaultKey = home.certificate && home.certificate->isStock;
-            return home.hasDefaultKeystorePassword && !isReportedAsDefaultKey;
+            const bool usesDefaultPrivateKey = home.certificate && home.certificate->isStock;
+            return home.hasDefaultKeystorePassword && !usesDefaultPrivateKey;
         },
         Text::tr("The keystore still has the default password, wso2carbon: %1"),
         Text::tr("Only the file permissions protect the key."), keyReplacementInstruction());
@@ -71,21 +71,22 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 void checkCertificateExpiry(const RuleInput &input, Issues &issues)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    // The user is advised to keep the key, because Secure Vault could not decrypt its passwords
-    // with a new one (facts: vault, new key).
+    // The instruction is to renew the certificate with the same private key, because Secure Vault
+    // could not decrypt its passwords with a new key (facts: vault, new key).
     const QString renewalInstruction = Text::tr(
         "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
-    const auto isExpired = [&now](const PackSurvey &home) {
+    const auto hasExpiredCertificate = [&now](const PackSurvey &home) {
         return home.certificate && home.certificate->expiryTime <= now;
     };
-    addIssueForHomes(
-        input, issues, isExpired, Text::tr("The certificate of the server has expired: %1"),
+    addIssueForAffectedNodes(
+        input, issues, hasExpiredCertificate,
+        Text::tr("The certificate of the server has expired: %1"),
         Text::tr("Browsers show a warning. Clients that trust only its issuer cannot send events."),
         renewalInstruction);
-    addIssueForHomes(
+    addIssueForAffectedNodes(
         input, issues,
         [&](const PackSurvey &home) {
-            return home.certificate && !isExpired(home) &&
+            return home.certificate && !hasExpiredCertificate(home) &&
                    home.certificate->expiryTime <= now.addDays(kExpiryWarningDays);
         },
         Text::tr("The certificate of the server expires within %1 days: %2")

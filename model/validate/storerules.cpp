@@ -61,7 +61,7 @@ void checkDuplicateQuorumHosts(const RuleInput &input, Issues &issues)
                         }});
 }
 
-void checkEvenQuorumSize(const RuleInput &input, Issues &issues)
+void checkEvenZooKeeperCount(const RuleInput &input, Issues &issues)
 {
     const qsizetype count = input.plan.eventStore.zookeeperQuorum.size();
     if (usesHBase(input) && count > 0 && count % 2 == 0)
@@ -177,19 +177,20 @@ void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
 /// Reports unqualified Hadoop host names that are missing from the hosts table. Every node must
 /// resolve every Hadoop host (facts: clustering, host names). Fully qualified names are usually in
 /// DNS, so they are left to the connection test.
-void checkUnlistedHadoopHosts(const RuleInput &input, Issues &issues)
+void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
         return;
     const EventStorePlan &store = input.plan.eventStore;
-    QSet<QString> knownHosts;
+    QSet<QString> hostNamesToSkip;
     for (const HostEntry &host : input.plan.hosts)
-        knownHosts.insert(host.name);
+        hostNamesToSkip.insert(host.name);
     const auto check = [&](const QString &planKey, const QString &name,
                            const QString &instruction) {
-        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) || knownHosts.contains(name))
+        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
+            hostNamesToSkip.contains(name))
             return;
-        knownHosts.insert(name); // Report each host name only once.
+        hostNamesToSkip.insert(name); // Report each host name only once.
         issues.add(
             planKey, Text::tr("%1 is not in the hosts table").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
@@ -228,9 +229,10 @@ void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
 {
     for (qsizetype j = 1; j < input.plan.hosts.size(); ++j) {
         const QString name = input.plan.hosts[j].name;
-        const auto earlier = input.plan.hosts.begin() + j;
-        if (std::find_if(input.plan.hosts.begin(), earlier,
-                         [&name](const HostEntry &host) { return host.name == name; }) == earlier)
+        const auto earlierHostEntry = input.plan.hosts.begin() + j;
+        if (std::find_if(input.plan.hosts.begin(), earlierHostEntry,
+                         [&name](const HostEntry &host) { return host.name == name; }) ==
+            earlierHostEntry)
             continue;
         issues.add(u"hosts/"_s + name, Text::tr("The hosts table contains %1 twice").arg(name),
                    Text::tr("Only the first line would be used."),
@@ -246,8 +248,8 @@ void checkHostsTableAddresses(const RuleInput &input, Issues &issues)
     for (const HostEntry &host : input.plan.hosts) {
         const QString address = host.address.trimmed();
         // checkHostsTableNames() reports an entry in which both name and address are empty.
-        const bool isEmptyLine = address.isEmpty() && host.name.isEmpty();
-        if (isIpv4(address) || isLoopback(address) || isEmptyLine)
+        const bool isEmptyHostEntry = address.isEmpty() && host.name.isEmpty();
+        if (isIpv4(address) || isLoopback(address) || isEmptyHostEntry)
             continue;
         issues.add(u"hosts/"_s + host.name,
                    address.isEmpty() ? Text::tr("The address of %1 is missing").arg(host.name)
@@ -272,14 +274,14 @@ constexpr Rule kEventStoreRules[] = {
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
     {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
     {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},
-    {"hbase.quorum.even", Severity::Hint, checkEvenQuorumSize, "event store, hbase"},
+    {"hbase.quorum.even", Severity::Hint, checkEvenZooKeeperCount, "event store, hbase"},
     {"hbase.zookeeper-port.range", Severity::Error, checkZooKeeperPortRange, "event store, hbase"},
     {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase"},
     {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs"},
     {"hdfs.format", Severity::Error, checkHdfsUrlFormat, "event store, hdfs"},
     {"hdfs.unused", Severity::Hint, checkUnusedHdfsSettings, "event store, hdfs"},
     {"hdfs.data-dir.not-absolute", Severity::Error, checkDfsDataDirIsAbsolute, "event store, hdfs"},
-    {"hosts.unlisted", Severity::Warning, checkUnlistedHadoopHosts, "clustering, host names"},
+    {"hosts.unlisted", Severity::Warning, checkHadoopHostsInHostsTable, "clustering, host names"},
     {"hosts.name.invalid", Severity::Error, checkHostsTableNames, "clustering, host names"},
     {"hosts.name.duplicate", Severity::Error, checkHostsTableDuplicates, "clustering, host names"},
     {"hosts.address.invalid", Severity::Error, checkHostsTableAddresses, "clustering, host names"},

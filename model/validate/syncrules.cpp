@@ -60,9 +60,10 @@ void checkSvnSshUrl(const RuleInput &input, Issues &issues)
 
 void checkUnsupportedSvnUrlScheme(const RuleInput &input, Issues &issues)
 {
-    static const QStringList knownSchemes{u"http"_s, u"https"_s, u"svn"_s, u"file"_s, u"svn+ssh"_s};
+    static const QStringList recognizedSvnSchemes{u"http"_s, u"https"_s, u"svn"_s, u"file"_s,
+                                                  u"svn+ssh"_s};
     const QString scheme = schemeOf(input.plan.deploymentSync.url);
-    if (!usesSvn(input) || scheme.isEmpty() || knownSchemes.contains(scheme))
+    if (!usesSvn(input) || scheme.isEmpty() || recognizedSvnSchemes.contains(scheme))
         return;
     issues.add(u"deploymentSync/url"_s, Text::tr("Subversion does not support %1://").arg(scheme),
                Text::tr("The servers support http, https and svn."),
@@ -138,7 +139,8 @@ void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
 void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
 {
     const QString &id = input.plan.deploymentSync.autoCommitNode;
-    // If two nodes have the same ID, which another rule reports, either may be the receiver.
+    // Search all receivers instead of looking up the node by ID, because an invalid plan may
+    // contain the same node ID twice.
     const QList<NodePlan> receivers = input.plan.nodesWith(Role::Receiver);
     const bool isReceiver =
         std::ranges::any_of(receivers, [&id](const NodePlan &node) { return node.id == id; });
@@ -157,7 +159,7 @@ void checkMissingSvnJars(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && input.plan.deploymentSync.clientJars.isEmpty() &&
         !input.hasInspectedPacks())
         issues.add(u"deploymentSync/clientJars"_s, Text::tr("The SVN client libraries are missing"),
-                   Text::tr("Without them, nothing is synchronized."), svnClientFix(input));
+                   Text::tr("Without them, nothing is synchronized."), missingSvnClientFix(input));
 }
 
 void checkIncompleteSvnJars(const RuleInput &input, Issues &issues)
@@ -167,7 +169,7 @@ void checkIncompleteSvnJars(const RuleInput &input, Issues &issues)
         return;
     if (const QStringList missing = jarFileNames(missingSvnJars(jars)); !missing.isEmpty())
         issues.add(u"deploymentSync/clientJars"_s, Text::tr("The SVN client libraries are missing"),
-                   missing.join(u", "_s), svnClientFix(input));
+                   missing.join(u", "_s), missingSvnClientFix(input));
 }
 
 constexpr Rule kSyncRules[] = {

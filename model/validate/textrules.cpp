@@ -34,7 +34,7 @@ void forEachTextValue(const RuleInput &input, const auto &visit)
 }
 
 /// Returns a fix that applies `change` to the text at `planKey`, or to each item if it is a list.
-Fix textFix(const QString &label, const QString &planKey, void (*change)(QString &text))
+Fix textTransformFix(const QString &label, const QString &planKey, void (*change)(QString &text))
 {
     return {label, [planKey, change](ClusterPlan &plan) {
                 const std::optional<PlanValue> found = valueAt(plan, planKey);
@@ -74,7 +74,7 @@ void checkControlCharacters(const RuleInput &input, Issues &issues)
                 planKey,
                 Text::tr("A value contains a line break, control character or direction mark"),
                 Text::tr("It could break a file, or change how the value is displayed."),
-                textFix(Text::tr("Remove it"), planKey, [](QString &changed) {
+                textTransformFix(Text::tr("Remove it"), planKey, [](QString &changed) {
                     changed.removeIf(isControlCharacter);
                     if (!changed.isValidUtf16())
                         changed.removeIf([](QChar c) { return c.isSurrogate(); });
@@ -89,8 +89,8 @@ void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
         if (text.trimmed() != text && std::ranges::none_of(text, isControlCharacter))
             issues.add(planKey, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
-                       textFix(Text::tr("Remove them"), planKey,
-                               [](QString &changed) { changed = changed.trimmed(); }));
+                       textTransformFix(Text::tr("Remove them"), planKey,
+                                        [](QString &changed) { changed = changed.trimmed(); }));
     });
 }
 

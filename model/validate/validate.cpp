@@ -27,31 +27,33 @@ std::array<std::span<const Rule>, 12> ruleTables()
 /// the plan file, for sorting issues. The paths of node settings all use the node index 0.
 QHash<QString, qsizetype> planKeyPositions()
 {
-    QHash<QString, qsizetype> order;
+    QHash<QString, qsizetype> positionByPlanKey;
     ClusterPlan plan;
     plan.nodes.append(NodePlan());
     plan.hosts.append(HostEntry());
-    for (const PlanValue &value : valuesOf(plan)) {
+    for (const PlanValue &value : allPlanValues(plan)) {
         const QString &key = value.key;
         for (qsizetype end = key.indexOf(u'/'); end >= 0; end = key.indexOf(u'/', end + 1))
-            order.insert(key.first(end), order.value(key.first(end), order.size()));
-        order.insert(key, order.size());
+            positionByPlanKey.insert(
+                key.first(end), positionByPlanKey.value(key.first(end), positionByPlanKey.size()));
+        positionByPlanKey.insert(key, positionByPlanKey.size());
     }
-    return order;
+    return positionByPlanKey;
 }
 
 /// Converts a setting path such as "nodes/1/port" into a sort key, so that issues can be listed in
 /// the order of the plan file.
-std::vector<qsizetype> planKeySortOrder(const QString &planKey)
+std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
 {
-    static const QHash<QString, qsizetype> order = planKeyPositions();
+    static const QHash<QString, qsizetype> positionByPlanKey = planKeyPositions();
     std::vector<qsizetype> sortKey;
     QString key;
     for (const QString &part : planKey.split(u'/')) {
         bool isNumber = false;
         const int number = part.toInt(&isNumber);
         key += (key.isEmpty() ? QString() : u"/"_s) + (isNumber ? u"0"_s : part);
-        sortKey.push_back(isNumber ? number : order.value(key, order.size()));
+        sortKey.push_back(isNumber ? number
+                                   : positionByPlanKey.value(key, positionByPlanKey.size()));
     }
     return sortKey;
 }
@@ -60,7 +62,7 @@ bool isIssueOrderedBefore(const Issue &left, const Issue &right)
 {
     if (left.severity != right.severity)
         return left.severity > right.severity;
-    return planKeySortOrder(left.where) < planKeySortOrder(right.where);
+    return sortKeyForPlanKey(left.where) < sortKeyForPlanKey(right.where);
 }
 
 } // namespace
@@ -73,14 +75,15 @@ void Issues::add(const QString &planKey, const QString &message, const QString &
 
 void Issues::removeIssuesHiddenByIpv6()
 {
-    const auto isIpv6 = [](const Issue &issue) { return issue.id.endsWith(".ipv6"_L1); };
-    QSet<QString> ipv6Keys;
+    const auto isIpv6Issue = [](const Issue &issue) { return issue.id.endsWith(".ipv6"_L1); };
+    QSet<QString> planKeysWithIpv6Issue;
     for (const Issue &issue : std::as_const(m_issues)) {
-        if (isIpv6(issue))
-            ipv6Keys.insert(issue.where);
+        if (isIpv6Issue(issue))
+            planKeysWithIpv6Issue.insert(issue.where);
     }
-    m_issues.removeIf(
-        [&](const Issue &issue) { return ipv6Keys.contains(issue.where) && !isIpv6(issue); });
+    m_issues.removeIf([&](const Issue &issue) {
+        return planKeysWithIpv6Issue.contains(issue.where) && !isIpv6Issue(issue);
+    });
 }
 
 JarInfo RuleInput::jar(const QString &path) const
@@ -105,7 +108,7 @@ bool RuleInput::hasInspectedPacks() const
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackSurveys &packs)
 {
-    const RuleInput input{plan, profile, portsOfNodes(plan, profile), packs, valuesOf(plan)};
+    const RuleInput input{plan, profile, portsOfNodes(plan, profile), packs, allPlanValues(plan)};
     Issues issues;
     for (const std::span<const Rule> table : ruleTables()) {
         for (const Rule &rule : table) {
@@ -128,7 +131,7 @@ QStringList ruleIds()
     return ids;
 }
 
-const ProductFact *factForRule(const QString &ruleId)
+const ProductFact *documentationForRule(const QString &ruleId)
 {
     for (const std::span<const Rule> table : ruleTables())
         for (const Rule &rule : table)

@@ -24,7 +24,7 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
 
 /// Returns true if the rule `ruleId` is about the contents of a product pack
 /// or installation folder.
-bool isPackRule(const QString &ruleId);
+bool isPackContentRule(const QString &ruleId);
 
 /// Returns the IDs of all rules, in the order in which they run.
 QStringList ruleIds();

@@ -477,9 +477,9 @@ private slots:
         addAnalyzer(u"/srv/second"_s);
         addAnalyzer(u"/srv/third"_s);
         m->node.ip = m->plan.nodes.first().ip;
-        QCOMPARE(linkedHomes(m->plan, m->node), QStringList{u"/srv/third"_s});
+        QCOMPARE(requiredSparkLinkPaths(m->plan, m->node), QStringList{u"/srv/third"_s});
         m->plan.spark.master = u"spark://spark.example.com:7077"_s;
-        QCOMPARE(linkedHomes(m->plan, m->node), QStringList());
+        QCOMPARE(requiredSparkLinkPaths(m->plan, m->node), QStringList());
     }
 
     void link_is_only_for_nodes_that_run_spark()

@@ -69,12 +69,12 @@ private slots:
     void sid_instance_and_schema_appear_in_the_url()
     {
         DatabaseConnection oracle;
-        changeType(oracle, typeNamed("oracle"_L1));
+        changeServerType(oracle, typeNamed("oracle"_L1));
         oracle.host = u"db"_s;
         oracle.sid = u"ORCL"_s;
         QCOMPARE(jdbcUrl(oracle, {}), u"jdbc:oracle:thin:@db:1521:ORCL"_s);
         DatabaseConnection express;
-        changeType(express, typeNamed("sqlserver"_L1));
+        changeServerType(express, typeNamed("sqlserver"_L1));
         express.host = u"db"_s;
         express.urlOptions.clear();
         express.instance = u"SQLEXPRESS"_s;
@@ -136,7 +136,7 @@ private slots:
         QVERIFY_OK(pack);
         const ProductProfile &profile = *profileById(tree);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
-        changeType(plan.connection(), typeNamed(QLatin1StringView(type.toLatin1())));
+        changeServerType(plan.connection(), typeNamed(QLatin1StringView(type.toLatin1())));
         const Result<NodeChanges> changes =
             computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, **pack);
         QVERIFY_OK(changes);

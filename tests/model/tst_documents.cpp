@@ -82,7 +82,7 @@ QList<PlanKey> planKeys()
     plan.hosts.append({u"NAME"_s, {}});
     plan.nodes.append(NodePlan());
     QList<PlanKey> keys;
-    for (auto [where, setting, value] : valuesOf(plan)) {
+    for (auto [where, setting, value] : allPlanValues(plan)) {
         where.replace(u"/0/"_s, u"/NUMBER/"_s)
             .replace(u"databases/users/"_s, u"databases/PURPOSE/"_s);
         if (!where.startsWith("databases/"_L1) || where.contains("PURPOSE"_L1))

@@ -76,9 +76,9 @@ private slots:
     void each_rule_has_its_fact()
     {
         for (const QString &id : ruleIds())
-            QVERIFY2(factForRule(id) != nullptr, qPrintable(id));
-        QCOMPARE(factForRule(u"cluster.receiver.too-many"_s)->title, u"Two receivers"_s);
-        QCOMPARE(factForRule(u"cluster.receiver"_s), nullptr);
+            QVERIFY2(documentationForRule(id) != nullptr, qPrintable(id));
+        QCOMPARE(documentationForRule(u"cluster.receiver.too-many"_s)->title, u"Two receivers"_s);
+        QCOMPARE(documentationForRule(u"cluster.receiver"_s), nullptr);
     }
 
     void each_citation_names_a_fact()

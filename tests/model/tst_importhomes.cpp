@@ -344,7 +344,7 @@ private slots:
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QStringList left;
-        for (const HomeSetting &setting : imported->settings) {
+        for (const ImportSummaryRow &setting : imported->settings) {
             const QStringList words{setting.name, setting.value, setting.nodes, setting.file};
             if (!setting.isPlanned)
                 left.append(words.join(u" | "_s));
@@ -355,8 +355,8 @@ private slots:
             u"the largest pool of WSO2_DAS_REG | 200 | all 7 | master-datasources.xml"_s,
             u"the largest pool of WSO2_DAS_UM | 200 | all 7 | master-datasources.xml"_s};
         QCOMPARE(left.join(u'\n'), expected.join(u'\n'));
-        const HomeSetting domain{u"the cluster domain"_s, homes.plan.cluster.domain, u"all 7"_s,
-                                 u"axis2.xml"_s, true};
+        const ImportSummaryRow domain{u"the cluster domain"_s, homes.plan.cluster.domain,
+                                      u"all 7"_s, u"axis2.xml"_s, true};
         QVERIFY(imported->settings.contains(domain));
 
         useLanguage(u"ar"_s, BidiIsolation::On);

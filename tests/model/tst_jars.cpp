@@ -192,7 +192,7 @@ private slots:
     {
         for (const DatabaseType &type : databaseTypes()) {
             ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
-            changeType(plan.connection(), type);
+            changeServerType(plan.connection(), type);
             for (const JarSource &jar : missingJars(plan, {}))
                 addJarToPlan(plan, u"/jars/"_s + jar.name);
             QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.download.name);

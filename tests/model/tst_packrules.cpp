@@ -459,7 +459,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         u"no PostgreSQL driver"_s, [](ClusterPlan &p, PackSurveys &) {
             p.connections.append(p.connection());
             p.connections.last().name = p.databases.metrics.connection = u"second"_s;
-            changeType(p.connections.last(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+            changeServerType(p.connections.last(), *databaseTypeOf(u"jdbc:postgresql:"_s));
         });
     row("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
@@ -540,7 +540,8 @@ void TestPackRules::every_pack_rule_has_a_test_row()
     if (m_covered.isEmpty())
         QSKIP("needs the rows of each_trace_of_earlier_use_gives_an_issue");
     for (const QString &id : ruleIds())
-        QVERIFY2(!isPackRule(id) || m_covered.contains(id), qPrintable(id + u" has no row"_s));
+        QVERIFY2(!isPackContentRule(id) || m_covered.contains(id),
+                 qPrintable(id + u" has no row"_s));
 }
 
 void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()

@@ -27,7 +27,7 @@ struct Shape {
 
 void moveTo(DatabaseConnection &connection, QLatin1StringView type)
 {
-    changeType(connection, *std::ranges::find(databaseTypes(), type, &DatabaseType::name));
+    changeServerType(connection, *std::ranges::find(databaseTypes(), type, &DatabaseType::name));
 }
 
 /// An account for each purpose and node, as Oracle has them.
@@ -162,7 +162,7 @@ void addValues(const QString &key, const QJsonValue &value, QStringList &values)
 
 /// Each value behind its key. What stands on the first connection says so by its name or not at
 /// all.
-QStringList valuesOf(ClusterPlan plan)
+QStringList allPlanValues(ClusterPlan plan)
 {
     plan.source.clear(); // no home tells it, nor the addresses of other hosts
     plan.hosts.clear();
@@ -193,7 +193,7 @@ QString firstDifference(const QStringList &written, const QStringList &read)
 /// One password for every account: its name follows that of the connection, which is read anew.
 Secrets onePassword(const ClusterPlan &plan)
 {
-    QStringList names = databasePasswordNames(plan) + extraUserPasswordNames(plan);
+    QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
     names += {kSvnPasswordName, databasePasswordName(u"local"_s)};
     Secrets secrets;
     for (const QString &name : names)
@@ -221,7 +221,7 @@ void addDatabases(const ClusterPlan &plan, QStringList &values)
     const auto add = [&](const QString &key, const Database &database) {
         const DatabaseConnection &connection = plan.connectionOf(database);
         const QString url = jdbcUrl(plan, database);
-        values.append({key + u"/url: "_s + url, key + u"/user: "_s + userOf(plan, database),
+        values.append({key + u"/url: "_s + url, key + u"/user: "_s + databaseUserOf(plan, database),
                        key + u"/name: "_s + databaseNameOf(plan, database),
                        key + u"/driverClass: "_s + driverClassOf(connection, url)});
     };
@@ -289,7 +289,8 @@ private slots:
         const Homes homes(plan, QString::fromLatin1(shapes()[shape].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const QString difference = firstDifference(valuesOf(plan), valuesOf(imported->plan));
+        const QString difference =
+            firstDifference(allPlanValues(plan), allPlanValues(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<NodeChanges> changes = computeChanges(

@@ -382,7 +382,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         p.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
     });
     const auto onSqlServer = [](ClusterPlan &p) {
-        changeType(p.connection(), *databaseTypeOf(u"jdbc:sqlserver:"_s));
+        changeServerType(p.connection(), *databaseTypeOf(u"jdbc:sqlserver:"_s));
         p.connection().driverJar = u"/srv/mssql-jdbc-12.10.1.jre8.jar"_s;
     };
     row("error database.host.several connections/main/host", [=](ClusterPlan &p) {
@@ -400,8 +400,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         p.connection().driverJar.clear();
     });
     row("error database.service.missing connections/main/service", [](ClusterPlan &p) {
-        changeType(p.connection(),
-                   *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));
+        changeServerType(p.connection(),
+                         *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));
         p.connection().driverJar = u"/srv/ojdbc8.jar"_s;
     });
     row("hint mysql.driver-jar.missing connections/main/driverJar",
@@ -587,7 +587,8 @@ void TestRules::every_rule_has_a_test_row()
     m_covered +=
         {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};
     for (const QString &id : ruleIds())
-        QVERIFY2(isPackRule(id) || m_covered.contains(id), qPrintable(id + u" has no row"_s));
+        QVERIFY2(isPackContentRule(id) || m_covered.contains(id),
+                 qPrintable(id + u" has no row"_s));
 }
 
 void TestRules::rule_ids_are_unique()

@@ -90,7 +90,7 @@ QByteArray PostgresProcess::run(const QStringList &statements, const QString &da
 
 void PostgresProcess::use(ClusterPlan &plan, const QString &user) const
 {
-    changeType(plan.connection(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+    changeServerType(plan.connection(), *databaseTypeOf(u"jdbc:postgresql:"_s));
     plan.connection().host = u"127.0.0.1"_s;
     plan.connection().port = m_port;
     plan.connection().user = user;

@@ -45,7 +45,7 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
 {
     DatabaseConnection connection;
     connection.name = name;
-    changeType(
+    changeServerType(
         connection,
         databaseTypes()[std::size_t(chooser.randomIndex(qsizetype(databaseTypes().size())))]);
     const DatabaseType &type = *connection.type;
@@ -101,7 +101,7 @@ void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
         Database &database = plan.databases.*databaseInfo.member;
         database = Database();
         const bool areEventsInHBase =
-            databaseInfo.holdsEvents && plan.eventStore.kind == EventStoreKind::HBase;
+            databaseInfo.isEventStoreDatabase && plan.eventStore.kind == EventStoreKind::HBase;
         if (!databaseInfo.existsInProduct(plan.product) || areEventsInHBase ||
             (!databaseInfo.isMandatory && chooser.isTrueOneTimeIn(2)))
             continue;

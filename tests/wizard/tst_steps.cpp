@@ -43,10 +43,10 @@ private slots:
     void every_key_of_an_error_has_a_page()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        for (const PlanValue &value : valuesOf(plan))
+        for (const PlanValue &value : allPlanValues(plan))
             QVERIFY2(!stepOfKey(value.key).isEmpty(), qPrintable(value.key));
-        QCOMPARE(stepOfKey(passwordKey(kDatabasePasswordName)), u"databases"_s);
-        QCOMPARE(stepOfKey(passwordKey(kSvnPasswordName)), u"deployment-synchronizer"_s);
+        QCOMPARE(stepOfKey(planKeyForPassword(kDatabasePasswordName)), u"databases"_s);
+        QCOMPARE(stepOfKey(planKeyForPassword(kSvnPasswordName)), u"deployment-synchronizer"_s);
     }
 
     void section_headings_are_not_selectable()

@@ -70,7 +70,7 @@ void ConnectionPanel::start()
     m_needsPassword = !missingPasswordNames.isEmpty();
     if (m_needsPassword) {
         refresh();
-        emit passwordRequired(passwordKey(missingPasswordNames.first()));
+        emit passwordRequired(planKeyForPassword(missingPasswordNames.first()));
         return;
     }
     m_tests.start(m_setup.probes);

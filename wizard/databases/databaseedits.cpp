@@ -84,7 +84,7 @@ QString addConnection(ClusterPlan &plan)
     };
     DatabaseConnection newConnection;
     newConnection.user = plan.connection().user;
-    changeType(newConnection, defaultDatabaseType());
+    changeServerType(newConnection, defaultDatabaseType());
     qsizetype number = plan.connections.size();
     do {
         newConnection.name = u"server"_s + QString::number(++number);
@@ -118,7 +118,7 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
 {
     DatabaseConnection &connection = connectionNamed(plan, name);
     const DatabaseType &oldType = *connection.type;
-    changeType(connection, type);
+    changeServerType(connection, type);
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;
         if (&plan.connectionOf(database) == &connection)
@@ -130,7 +130,7 @@ void setUrl(DatabaseConnection &connection, const QString &url)
 {
     const DatabaseType *type = databaseTypeOf(url);
     if (type != nullptr && type != connection.type)
-        changeType(connection, *type);
+        changeServerType(connection, *type);
     connection.url = url;
     const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url);
     if (!parsedUrl) {

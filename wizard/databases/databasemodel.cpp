@@ -12,8 +12,6 @@ namespace das {
 
 namespace {
 
-const QString kLocalRegistryKey = u"local"_s;
-
 const SharedDatabase *sharedDatabaseForKey(const QString &databaseKey)
 {
     const auto found = std::ranges::find(sharedDatabases(), databaseKey, &SharedDatabase::key);
@@ -186,7 +184,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
         return row;
     }
     row.name = row.isSchema ? QString() : name;
-    row.user = row.isSchema ? name : userOf(plan, database);
+    row.user = row.isSchema ? name : databaseUserOf(plan, database);
     row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
@@ -234,7 +232,7 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
     const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
     // Offer the embedded H2 file only for the local registries and the metrics database. All nodes
     // must use one copy of every other database (facts: databases, purposes).
-    if (sharedDatabase == nullptr || sharedDatabase->tables == TableSource::MetricsScript)
+    if (sharedDatabase == nullptr || sharedDatabase->tables == TableCreationMethod::MetricsScript)
         locations.append(embeddedDatabaseText());
     return locations;
 }

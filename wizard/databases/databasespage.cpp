@@ -55,7 +55,7 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
     if (countIssues(issues).errors > 0)
         return u"error"_s;
     const auto isFinishedTestOfConnection =
-        [planKey = connectionKey(connection, "host"_L1)](const ConnectionTest &test) {
+        [planKey = connectionPlanKey(connection, "host"_L1)](const ConnectionTest &test) {
             return test.task.where == planKey && test.state == TestState::Done && !test.isStale;
         };
     const auto test = std::ranges::find_if(tests, isFinishedTestOfConnection);
@@ -302,7 +302,7 @@ void DatabasesPage::removeServer()
     session().update(
         tr("removal of a connection"),
         [name = currentConnectionName()](ClusterPlan &plan) { removeConnection(plan, name); });
-    focusField(connectionKey("host"_L1));
+    focusField(connectionPlanKey("host"_L1));
 }
 
 void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)

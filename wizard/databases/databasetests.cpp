@@ -74,7 +74,7 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
                                  const DatabaseConnection &connection,
                                  const QStringList &databaseNames)
 {
-    const QString hostFieldKey = connectionKey(connection, "host"_L1);
+    const QString hostFieldKey = connectionPlanKey(connection, "host"_L1);
     for (const ConnectionTest &test : tests) {
         if (test.task.where != hostFieldKey || test.state == TestState::Untested)
             continue;

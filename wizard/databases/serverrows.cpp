@@ -86,8 +86,8 @@ void ServerRows::load(const ClusterPlan &plan)
         m_connectionsInUrlMode.contains(m_connectionName) || !connection.url.isEmpty();
     m_driverLabel->setText(driverText(connection));
     m_hostRow->setVisible(!hasUrl);
-    m_hostRow->setFieldVisible(connectionKey("service"_L1), type.usesUserAsDatabase);
-    m_hostRow->setFieldVisible(connectionKey("instance"_L1), type.name == "sqlserver"_L1);
+    m_hostRow->setFieldVisible(connectionPlanKey("service"_L1), type.usesUserAsDatabase);
+    m_hostRow->setFieldVisible(connectionPlanKey("instance"_L1), type.name == "sqlserver"_L1);
     m_urlRow->setVisible(hasUrl);
     m_urlRow->setExplanation(type.usesUserAsDatabase
                                  ? QString()
@@ -108,7 +108,7 @@ void ServerRows::addServerRow()
 {
     FormRow *row = m_form.addRow();
     row->addComboBox(
-        {.fieldKey = connectionKey("type"_L1),
+        {.fieldKey = connectionPlanKey("type"_L1),
          .objectName = u"databaseTypeBox"_s,
          .width = kDatabaseTypeWidthChars,
          .choices = [](const ClusterPlan &) { return databaseTypeTitles(); },
@@ -122,8 +122,8 @@ void ServerRows::addServerRow()
              }});
     m_driverLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
-    row->addField({}, m_driverLabel, connectionKey("driverJar"_L1));
-    row->showSettingIssuesAt(connectionKey("driverClass"_L1), m_driverLabel);
+    row->addField({}, m_driverLabel, connectionPlanKey("driverJar"_L1));
+    row->showSettingIssuesAt(connectionPlanKey("driverClass"_L1), m_driverLabel);
     QPushButton *chooseButton =
         row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     chooseButton->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
@@ -134,10 +134,10 @@ void ServerRows::addServerRow()
 void ServerRows::addHostRow()
 {
     m_hostRow = m_form.addRow();
-    m_hostRow->addLineEdit({connectionKey("host"_L1), u"mysqlHostEdit"_s});
-    m_hostRow->addSpinBox(connectionKey("port"_L1), u"mysqlPortEdit"_s);
+    m_hostRow->addLineEdit({connectionPlanKey("host"_L1), u"mysqlHostEdit"_s});
+    m_hostRow->addSpinBox(connectionPlanKey("port"_L1), u"mysqlPortEdit"_s);
     m_hostRow->addLineEdit(
-        {.fieldKey = connectionKey("service"_L1),
+        {.fieldKey = connectionPlanKey("service"_L1),
          .objectName = u"databaseServiceEdit"_s,
          .width = kServiceFieldWidthChars,
          .read =
@@ -157,14 +157,14 @@ void ServerRows::addHostRow()
                      connection.sid = std::exchange(connection.service, {}).sliced(1);
              }});
     m_hostRow->addLineEdit(
-        {connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceFieldWidthChars});
+        {connectionPlanKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceFieldWidthChars});
 }
 
 void ServerRows::addUrlRow()
 {
     m_urlRow = m_form.addRow();
     QLineEdit *url = m_urlRow->addLineEdit(
-        {.fieldKey = connectionKey("url"_L1),
+        {.fieldKey = connectionPlanKey("url"_L1),
          .objectName = u"databaseUrlEdit"_s,
          .width = kNoWidthLimit,
          .placeholder = u"jdbc:mysql://db1,db2/{database}?useSSL=false"_s,
@@ -184,7 +184,7 @@ void ServerRows::addUrlRow()
              [this](ClusterPlan &plan) {
                  clearRedundantUrl(connectionNamed(plan, m_connectionName));
              }});
-    m_urlRow->showSettingIssuesAt(connectionKey("urlOptions"_L1), url);
+    m_urlRow->showSettingIssuesAt(connectionPlanKey("urlOptions"_L1), url);
     QPushButton *hostAndPortButton =
         m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
     connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::switchToHostAndPortFields);
@@ -193,16 +193,17 @@ void ServerRows::addUrlRow()
 void ServerRows::addCredentialRows()
 {
     m_userRow = m_form.addRow();
-    m_userRow->addLineEdit({connectionKey("user"_L1), u"mysqlUserEdit"_s});
+    m_userRow->addLineEdit({connectionPlanKey("user"_L1), u"mysqlUserEdit"_s});
     m_passwordFields = {
         new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_userRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
-                        connectionKey("password"_L1), kUserFieldChars);
-    alignLabels(m_form, {m_hostRow->fieldForKey(connectionKey("port"_L1)), m_passwordFields[0]});
+                        connectionPlanKey("password"_L1), kUserFieldChars);
+    alignLabels(m_form,
+                {m_hostRow->fieldForKey(connectionPlanKey("port"_L1)), m_passwordFields[0]});
     m_passwordRow = m_form.addRow();
     m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
-                            connectionKey("password"_L1), kNameFieldChars);
+                            connectionPlanKey("password"_L1), kNameFieldChars);
     m_passwordRow->addSecondaryText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 
@@ -212,7 +213,7 @@ void ServerRows::addRememberPasswordRow()
     m_rememberPasswordCheckBox =
         new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    row->addField({}, m_rememberPasswordCheckBox, connectionKey("remember"_L1));
+    row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
     QLabel *explanationLabel = row->addSecondaryText(u"passwordKeptLabel"_s);
     const auto updateExplanation = [this, explanationLabel] {
         explanationLabel->setText(m_rememberPasswordCheckBox->explanation());
@@ -227,7 +228,7 @@ void ServerRows::addUrlPreviewRow()
     m_urlPreviewRow = m_form.addRow();
     m_urlPreview = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_urlPreview->setObjectName(u"databaseUrlLabel"_s);
-    m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionKey("urlOptions"_L1));
+    m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionPlanKey("urlOptions"_L1));
     QPushButton *editUrlButton = m_urlPreviewRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);
     editUrlButton->setToolTip(tr("Add URL parameters, or paste a JDBC URL"));
     m_urlPreview->setFocusProxy(editUrlButton);
@@ -252,7 +253,7 @@ void ServerRows::editUrl()
 {
     m_connectionsInUrlMode.insert(m_connectionName);
     m_page.reload();
-    m_form.focusField(connectionKey("url"_L1));
+    m_form.focusField(connectionPlanKey("url"_L1));
 }
 
 void ServerRows::switchToHostAndPortFields()
@@ -262,7 +263,7 @@ void ServerRows::switchToHostAndPortFields()
         connectionNamed(plan, m_connectionName).url.clear();
     });
     m_page.reload();
-    m_form.focusField(connectionKey("host"_L1));
+    m_form.focusField(connectionPlanKey("host"_L1));
 }
 
 QString ServerRows::driverText(const DatabaseConnection &connection) const

@@ -69,7 +69,7 @@ void RolloutTarget::refresh()
 
 bool RolloutTarget::canLook() const
 {
-    return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsPack(plan())) &&
+    return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsProductPack(plan())) &&
            checkRollout(plan()) && findAnsible() && countIssues(session().issues()).errors == 0;
 }
 
@@ -77,7 +77,7 @@ QString RolloutTarget::reasonNotReady() const
 {
     if (plan().nodes.isEmpty())
         return tr("Add nodes to the plan");
-    if (plan().source.isEmpty() && needsPack(plan()))
+    if (plan().source.isEmpty() && needsProductPack(plan()))
         return tr("Choose a product pack");
     if (!checkRollout(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")

@@ -102,7 +102,7 @@ void TopologyPage::testConnections()
     m_tests.start();
     const bool isAsked = m_tests.counts().running == 0 && !missing.isEmpty();
     if (isAsked) // there was nothing else to test
-        emit goToFieldRequested(passwordKey(missing.first()));
+        emit goToFieldRequested(planKeyForPassword(missing.first()));
 }
 
 void TopologyPage::focusConnectionTest()

@@ -22,7 +22,7 @@ namespace {
 /// Returns the description of the shared database that stores the events if HBase is not used.
 const SharedDatabase &eventDatabase()
 {
-    return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::holdsEvents);
+    return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::isEventStoreDatabase);
 }
 
 constexpr qreal kDataFolderWidthChars = 21;
@@ -169,7 +169,7 @@ void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
     m_databaseRow->addLineEdit(
-        {eventDatabase().nameKey(), u"eventStoreDatabaseEdit"_s, kHostFieldChars});
+        {eventDatabase().namePlanKey(), u"eventStoreDatabaseEdit"_s, kHostFieldChars});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }

@@ -82,7 +82,7 @@ QStringList memberValuesOfNodes(const ClusterPlan &plan, QString NodePlan::*memb
 QString commonAnalyzerFolder(const ClusterPlan &plan, const QString &address)
 {
     const QList<NodePlan> analyzers = plan.nodesWith(Role::Analyzer);
-    if (analyzers.isEmpty() || haveDifferentHomes(analyzers))
+    if (analyzers.isEmpty() || haveDifferentHomePaths(analyzers))
         return {};
     const QString home = analyzers.first().home;
     const bool isFolderTaken = std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {

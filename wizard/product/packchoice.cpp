@@ -64,7 +64,7 @@ StepStatus PackChoice::status() const
 {
     const ProductProfile *profile = m_session.profile();
     const QString title = profile != nullptr ? profile->title : plan().product;
-    if (m_inspectedPath.isEmpty() && !needsPack(plan()))
+    if (m_inspectedPath.isEmpty() && !needsProductPack(plan()))
         return {.summary = title, .state = StepState::Complete};
     if (m_inspectedPath.isEmpty())
         return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};

@@ -64,8 +64,8 @@ int deriveSparkMasterCount(const ClusterPlan &plan)
 /// (facts: spark, symbolic link).
 QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 {
-    return haveDifferentHomes(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
-                                                              : QString();
+    return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
+                                                                  : QString();
 }
 
 /// Calls `visit(accessor, derive)` for each cluster-wide setting that can be computed from other
@@ -160,7 +160,7 @@ QStringList emptyJarSettingKeys(const ClusterPlan &plan)
     QStringList keys;
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty())
-            keys.append(connectionKey(connection, "driverJar"_L1));
+            keys.append(connectionPlanKey(connection, "driverJar"_L1));
     }
     if (plan.deploymentSync.clientJars.isEmpty())
         keys.append(u"deploymentSync/clientJars"_s);

@@ -339,7 +339,7 @@ void PlanSession::markVisited(const QString &stepId)
 
 void PlanSession::recordFilledInSettings()
 {
-    for (const PlanValue &planValue : valuesOf(m_plan)) {
+    for (const PlanValue &planValue : allPlanValues(m_plan)) {
         if (planValue.isText() && !valueToText(planValue.value).isEmpty())
             m_settingsEverFilledIn.insert(planValue.key);
     }
@@ -349,7 +349,7 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
     // Only issues about empty fields are held back. An issue of the product pack is shown at once.
     if (m_areAllStepsVisited || m_areMissingValuesRevealed ||
-        m_settingsEverFilledIn.contains(issue.where) || isPackRule(issue.id))
+        m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
     return found && found->isText() && valueToText(found->value).isEmpty();

@@ -71,13 +71,13 @@ ImportIssues::ImportIssues(QWidget *host)
     });
 }
 
-RowsModel<HomeSetting> *ImportIssues::addSettings(const QString &objectName)
+RowsModel<ImportSummaryRow> *ImportIssues::addSettings(const QString &objectName)
 {
-    const QList<RowColumn<HomeSetting>> columns{{tr("Setting"), &HomeSetting::name},
-                                                {tr("Value"), &HomeSetting::value},
-                                                {tr("Where"), &HomeSetting::nodes},
-                                                {tr("File"), &HomeSetting::file}};
-    auto *model = new RowsModel<HomeSetting>(columns, this);
+    const QList<RowColumn<ImportSummaryRow>> columns{{tr("Setting"), &ImportSummaryRow::name},
+                                                     {tr("Value"), &ImportSummaryRow::value},
+                                                     {tr("Where"), &ImportSummaryRow::nodes},
+                                                     {tr("File"), &ImportSummaryRow::file}};
+    auto *model = new RowsModel<ImportSummaryRow>(columns, this);
     auto *table = new PlanTable(objectName);
     table->setModel(model);
     table->setMinimumColumnWidths({34, 30, 14, 16});
@@ -124,10 +124,10 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_list->selectFirstIssue();
     showFix();
     m_list->setVisible(!rows.isEmpty());
-    QList<HomeSetting> left;
-    QList<HomeSetting> taken;
+    QList<ImportSummaryRow> left;
+    QList<ImportSummaryRow> taken;
     std::ranges::partition_copy(cluster.settings, std::back_inserter(taken),
-                                std::back_inserter(left), &HomeSetting::isPlanned);
+                                std::back_inserter(left), &ImportSummaryRow::isPlanned);
     m_left->setRows(left);
     m_taken->setRows(taken);
     m_tabs->setTabText(0, tr("Not managed (%1)").arg(left.size()));

@@ -34,7 +34,7 @@ signals:
 
 private:
     QLayout *buildFooter();
-    RowsModel<HomeSetting> *addSettings(const QString &objectName);
+    RowsModel<ImportSummaryRow> *addSettings(const QString &objectName);
     void copyAll() const;
     void showFix();
 
@@ -44,8 +44,8 @@ private:
     QList<Issue> m_issues; ///< one for each of its rows
     QPushButton *m_fix;
     QTabWidget *m_tabs;
-    RowsModel<HomeSetting> *m_left;
-    RowsModel<HomeSetting> *m_taken;
+    RowsModel<ImportSummaryRow> *m_left;
+    RowsModel<ImportSummaryRow> *m_taken;
 };
 
 } // namespace das

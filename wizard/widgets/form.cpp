@@ -112,7 +112,7 @@ bool Form::focusField(const QString &planKey)
 
 QString Form::toPlanKey(const QString &fieldKey) const
 {
-    const QString wildcardConnectionPrefix = connectionKey({});
+    const QString wildcardConnectionPrefix = connectionPlanKey({});
     return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardConnectionPrefix)
                ? fieldKey
                : u"connections/%1/"_s.arg(m_connectionName) +
@@ -122,10 +122,10 @@ QString Form::toPlanKey(const QString &fieldKey) const
 QString Form::toFieldKey(const QString &planKey) const
 {
     if (m_connectionName.isEmpty())
-        return withConnectionWildcard(m_session.plan(), planKey);
+        return wildcardFirstConnectionName(m_session.plan(), planKey);
     const QString connectionPrefix = u"connections/%1/"_s.arg(m_connectionName);
     return planKey.startsWith(connectionPrefix)
-               ? connectionKey({}) + planKey.sliced(connectionPrefix.size())
+               ? connectionPlanKey({}) + planKey.sliced(connectionPrefix.size())
                : planKey;
 }
 

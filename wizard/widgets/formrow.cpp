@@ -45,7 +45,7 @@ void updateAccessibleDescription(QWidget &field, const QString &description)
 
 QString settingLabel(const QString &fieldKey)
 {
-    return Text::tr(settingAt(fieldKey)->label);
+    return Text::tr(settingForPlanKey(fieldKey)->label);
 }
 
 QString undoTextForSetting(const QString &fieldKey)
@@ -110,7 +110,7 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
 QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName)
 {
     auto *box = new QSpinBox;
-    box->setRange(settingAt(fieldKey)->minimum, settingAt(fieldKey)->maximum);
+    box->setRange(settingForPlanKey(fieldKey)->minimum, settingForPlanKey(fieldKey)->maximum);
     box->setLocale(QLocale::c()); // Use ASCII digits, as in the configuration files.
     addSettingField(
         fieldKey, objectName, box, kPortFieldChars, [this, box, fieldKey](const ClusterPlan &plan) {
@@ -251,7 +251,7 @@ void FormRow::addSettingField(const QString &fieldKey, const QString &objectName
                               qreal width, const FieldLoader &load)
 {
     field->setObjectName(objectName);
-    setHelp(*field, Text::tr(settingAt(fieldKey)->help));
+    setHelp(*field, Text::tr(settingForPlanKey(fieldKey)->help));
     const bool hasBuiltInLabel = qobject_cast<QCheckBox *>(field) != nullptr;
     addField(hasBuiltInLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
 }

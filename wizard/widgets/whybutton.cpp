@@ -15,7 +15,7 @@ WhyButton::WhyButton()
     setAutoRaise(true);
     setFocusPolicy(Qt::TabFocus);
     connect(this, &QToolButton::clicked, this, [this] {
-        const ProductFact &fact = *factForRule(m_ruleId);
+        const ProductFact &fact = *documentationForRule(m_ruleId);
         openTextViewer(window(), fact.title)->setMarkdown(fact.text);
     });
 }
@@ -23,7 +23,7 @@ WhyButton::WhyButton()
 void WhyButton::setRule(const QString &ruleId)
 {
     m_ruleId = ruleId;
-    setVisible(factForRule(ruleId) != nullptr);
+    setVisible(documentationForRule(ruleId) != nullptr);
 }
 
 } // namespace das

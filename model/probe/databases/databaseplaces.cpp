@@ -9,7 +9,7 @@ QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selectio
 {
     QList<ProbeInput> serverInputs;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
-        if (!unsupportedScheme(plan, plan.connection()).isEmpty())
+        if (!unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
             continue;
         ProbeInput serverInput = input;
         serverInput.plan = plan;
@@ -63,7 +63,7 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
                            databaseNameOf(plan, database),
                            jdbcUrl(plan, database),
                            database.schema,
-                           userOf(plan, database),
+                           databaseUserOf(plan, database),
                            {},
                            sharedDatabase.tables});
     }
@@ -73,9 +73,9 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
                        node.database,
                        jdbcUrl(plan, node),
                        localRegistryDatabase(plan, node).schema,
-                       userOf(plan, node),
+                       databaseUserOf(plan, node),
                        {},
-                       TableSource::ServerScript});
+                       TableCreationMethod::ServerScript});
     return datasources;
 }
 

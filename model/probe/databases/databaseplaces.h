@@ -32,7 +32,7 @@ struct PlannedDatasource {
     QString schema;
     QString user;
     QString password;
-    TableSource tables = TableSource::ServerScript;
+    TableCreationMethod tables = TableCreationMethod::ServerScript;
 };
 /// Returns the datasources of the plan that are on one database server. `input` must contain only
 /// that server, as inputsByServer() returns it.

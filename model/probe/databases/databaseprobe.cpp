@@ -45,8 +45,9 @@ QList<ProbeTask> databaseTasks(const ProbeInput &input)
         checks.removeIf([&client](const ProbeCheck &check) {
             return !client.checks.isEmpty() && !client.checks.contains(check.id);
         });
-        tasks.append({kDatabaseProbe, databaseHostAndPort(server), connectionKey(server, "host"_L1),
-                      checks, plannedHostAddresses(input.plan), allPasswords(serverInput),
+        tasks.append({kDatabaseProbe, databaseHostAndPort(server),
+                      connectionPlanKey(server, "host"_L1), checks,
+                      plannedHostAddresses(input.plan), allPasswords(serverInput),
                       [serverInput, client](ProbeRun &run) { client.test(run, serverInput); }});
     }
     return tasks;

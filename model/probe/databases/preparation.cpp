@@ -36,10 +36,11 @@ constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes
 /// Returns the SQL statements of the product pack's table creation scripts, such as
 /// dbscripts/mysql.sql. `sources` selects the scripts. Fails if a script is missing or invalid.
 Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts &scripts,
-                                    const QList<TableSource> &sources, bool useStrictModeScript)
+                                    const QList<TableCreationMethod> &sources,
+                                    bool useStrictModeScript)
 {
     QStringList statements;
-    for (const TableSource source : sources) {
+    for (const TableCreationMethod source : sources) {
         const QString scriptPath =
             tableScript(*input.plan.connection().type, *input.profile, source, useStrictModeScript);
         if (!scripts.contains(scriptPath))
@@ -61,7 +62,7 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scrip
     // Collects one datasource per database, so that a database that several datasources use is
     // initialized only once. Databases whose tables do not come from an SQL script are left out.
     QList<PlannedDatasource> datasources;
-    QHash<QString, QList<TableSource>> sources;
+    QHash<QString, QList<TableCreationMethod>> sources;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
         if (!tableMaker(datasource.tables).isEmpty())
             continue;

@@ -115,7 +115,7 @@ QList<PlannedHostName> plannedHostNames(const ClusterPlan &plan)
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
-            addHostName(host.name, connectionKey(connection, "host"_L1));
+            addHostName(host.name, connectionPlanKey(connection, "host"_L1));
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         addHostName(plan.eventStore.hbaseMaster.section(u':', 0, 0), u"eventStore/hbaseMaster"_s);

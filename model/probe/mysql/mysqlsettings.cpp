@@ -60,13 +60,13 @@ bool hasUserTables(const MySqlServer &server, const PlannedDatabase &database)
 bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &database)
 {
     switch (database.tables) {
-    case TableSource::ServerScript:
+    case TableCreationMethod::ServerScript:
         return hasRegistryTables(server, database) && hasUserTables(server, database);
-    case TableSource::MetricsScript:
+    case TableCreationMethod::MetricsScript:
         return hasAnyOfTables(server, database, {u"METRIC_GAUGE"_s});
-    case TableSource::Product:
-    case TableSource::SparkScripts:
-    case TableSource::Manual:
+    case TableCreationMethod::Product:
+    case TableCreationMethod::SparkScripts:
+    case TableCreationMethod::Manual:
         break;
     }
     return false;
@@ -102,7 +102,8 @@ bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &d
 /// With a multi-byte character set, such a row exceeds MySQL's limit of 65535 bytes.
 bool hasWideRowTables(const ProbeInput &input, const PlannedDatabase &database)
 {
-    return hasWideRecords(profileOrEmpty(input)) && database.tables == TableSource::Product;
+    return hasWideEventTables(profileOrEmpty(input)) &&
+           database.tables == TableCreationMethod::Product;
 }
 
 /// Returns the issue that the character set of an existing database will cause when its tables are
@@ -130,9 +131,9 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return sizeLimitFailure(u"1071"_s);
     // The tables that the product's Spark scripts create have keys of up to eight text columns,
     // which are too long with a multi-byte character set (MySQL error 1071).
-    if (database.tables == TableSource::SparkScripts)
+    if (database.tables == TableCreationMethod::SparkScripts)
         return sizeLimitFailure(u"1071"_s);
-    if (database.tables != TableSource::ServerScript)
+    if (database.tables != TableCreationMethod::ServerScript)
         return {};
     // If the server limits index keys to 767 bytes, the product's indexes are too long in a
     // multi-byte character set. Only MySQL 5.5 with utf8 still works, because it shortens the keys
@@ -232,8 +233,8 @@ QList<CheckResult> findClockIssues(const MySqlServer &server)
 QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
                                              const PlannedDatabase &database)
 {
-    if (database.tables != TableSource::ServerScript || !hasRegistryTables(server, database) ||
-        hasUserTables(server, database))
+    if (database.tables != TableCreationMethod::ServerScript ||
+        !hasRegistryTables(server, database) || hasUserTables(server, database))
         return {};
     return {{ProbeStatus::Warned,
              Text::tr("%1 contains only some of its tables: a script or -Dsetup was interrupted")
@@ -329,8 +330,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
             scriptsToRun.append(script);
         issues += findIncompleteTableIssues(server, database);
     }
-    const QString tableScriptPath = tableScript(*input.plan.connection().type, profile,
-                                                TableSource::ServerScript, usesStrictModeScript);
+    const QString tableScriptPath =
+        tableScript(*input.plan.connection().type, profile, TableCreationMethod::ServerScript,
+                    usesStrictModeScript);
     if (isStrictSqlMode && scriptsToRun.contains(tableScriptPath))
         issues.append(zeroDateIssue(tableScriptPath));
     issues.append(findReplicationIssues(input, server));

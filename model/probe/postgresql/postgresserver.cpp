@@ -37,8 +37,8 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
                 hintPrefix + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
                                  quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
                                  quotedName(datasource.user))};
-    const bool areTablesCreatedByScript = datasource.tables == TableSource::ServerScript ||
-                                          datasource.tables == TableSource::MetricsScript;
+    const bool areTablesCreatedByScript = datasource.tables == TableCreationMethod::ServerScript ||
+                                          datasource.tables == TableCreationMethod::MetricsScript;
     const bool mustCreateTables = schema.tableCount == 0 || !areTablesCreatedByScript;
     if (mustCreateTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
@@ -126,7 +126,7 @@ CheckResult checkCharacterSets(const PostgresServer &server)
             continue;
         const QString encoding = server.databases.value(datasource.database).encoding;
         databases.insert(datasource.database, QJsonObject{{u"characterSet"_s, encoding}});
-        if (encoding != "UTF8"_L1 && datasource.tables == TableSource::ServerScript)
+        if (encoding != "UTF8"_L1 && datasource.tables == TableCreationMethod::ServerScript)
             nonUtf8Databases.append(u"%1 (%2)"_s.arg(datasource.database, encoding));
     }
     const QJsonObject facts{{u"databases"_s, databases}};
