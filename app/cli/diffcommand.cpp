@@ -27,7 +27,7 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
-                                const DiffSides &sideLabels) {
+                                const DiffPathPrefixes &sideLabels) {
         const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, sideLabels);
         if (diff.unified.isEmpty())
             return;

@@ -38,7 +38,7 @@ QJsonObject objectOf(const BackupSet &set)
 void listSets(const QStringList &homes, CommandContext &context)
 {
     for (const QString &home : homes) {
-        const Result<QList<BackupSet>> sets = backupSets(home);
+        const Result<QList<BackupSet>> sets = listBackups(home);
         if (!sets)
             return context.stop(ExitFailure, sets.error());
         for (const BackupSet &set : *sets)

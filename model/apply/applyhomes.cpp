@@ -32,17 +32,17 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
     for (const HomeChanges &home : homes) {
         QStringList paths{home.home};
         for (const PendingFile &file : home.files) {
-            const Result<QString> target = resolveTargetPath(home.home, file.saved.path);
-            if (!target)
-                return tl::unexpected(target.error());
-            paths.append(*target);
+            const Result<QString> targetPath = resolveTargetPath(home.home, file.saved.path);
+            if (!targetPath)
+                return tl::unexpected(targetPath.error());
+            paths.append(*targetPath);
         }
         for (const QString &path : std::as_const(paths)) {
-            const QString otherNodeId = nodeIdByPath.value(path);
-            if (!otherNodeId.isEmpty())
+            const QString conflictingNodeId = nodeIdByPath.value(path);
+            if (!conflictingNodeId.isEmpty())
                 return fail(
                     Text::tr("%1 and %2 have the same installation folder; choose another one")
-                        .arg(otherNodeId, home.nodeId),
+                        .arg(conflictingNodeId, home.nodeId),
                     path);
             nodeIdByPath.insert(path, home.nodeId);
         }
@@ -61,16 +61,17 @@ Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
             return tl::unexpected(resolvedHome.error());
         home.home = *resolvedHome;
     }
-    if (const Result<> sharingCheck = checkNoSharedPaths(homes); !sharingCheck)
-        return tl::unexpected(sharingCheck.error());
+    if (const Result<> pathConflictCheck = checkNoSharedPaths(homes); !pathConflictCheck)
+        return tl::unexpected(pathConflictCheck.error());
     return homes;
 }
 
-/// Returns `mode`, with group read permission added if the existing file has it and the server may
-/// need it to read the file: the owner is root but the group is not, or others cannot read it.
-int modeKeepingGroupRead(const QString &target, int mode)
+/// Returns `mode`, plus group read permission if the existing file has that permission and the
+/// server may depend on it. The server may depend on it if root owns the file with a non-root
+/// group, or if the file is not world-readable.
+int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
-    const std::optional<struct stat> status = statusOf(target).value_or(std::nullopt);
+    const std::optional<struct stat> status = statusOf(targetPath).value_or(std::nullopt);
     const bool needsGroupRead = status && ((status->st_uid == 0 && status->st_gid != 0) ||
                                            (status->st_mode & S_IROTH) == 0);
     return needsGroupRead ? mode | int(status->st_mode & S_IRGRP) : mode;
@@ -78,27 +79,28 @@ int modeKeepingGroupRead(const QString &target, int mode)
 
 /// Stores the current and the new version of `file` in the backup. Fails if the file was edited
 /// after the change was computed.
-Result<> saveFile(BackupSet &set, const PendingFile &file)
+Result<> storeFileInBackup(BackupSet &backup, const PendingFile &file)
 {
-    const SavedFile &saved = file.saved;
-    const bool isNew = saved.before.isEmpty();
-    const Result<QString> target = resolveTargetPath(set.home, saved.path);
-    const Result<QString> currentHash = target ? hashOfFile(*target) : target;
+    const SavedFile &fileRecord = file.saved;
+    const bool isNewFile = fileRecord.before.isEmpty();
+    const Result<QString> targetPath = resolveTargetPath(backup.home, fileRecord.path);
+    const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
     if (!currentHash)
         return tl::unexpected(currentHash.error());
-    if (*currentHash != saved.before)
+    if (*currentHash != fileRecord.before)
         return fail(Text::tr("was edited after the changes were computed; review them again"),
-                    *target);
-    if (const Result<> folderResult = makeCopyFolders(set, saved); !folderResult)
+                    *targetPath);
+    if (const Result<> folderResult = createBackupCopyFolders(backup, fileRecord); !folderResult)
         return folderResult;
-    set.files.append(saved);
+    backup.files.append(fileRecord);
     if (const Result<> copyResult =
-            isNew ? Result<>() : copyFile(*target, set.savedCopyPath(saved));
-        !copyResult || saved.after.isEmpty())
+            isNewFile ? Result<>() : copyFile(*targetPath, backup.oldContentPath(fileRecord));
+        !copyResult || fileRecord.after.isEmpty())
         return copyResult;
-    return createFileWithOwnerOf(isNew ? ownerReferenceFile(set.home) : *target,
-                                 modeKeepingGroupRead(*target, file.mode),
-                                 set.writtenCopyPath(saved), qUncompress(file.compressedContent));
+    return createFileWithOwnerOf(isNewFile ? ownerReferenceFile(backup.home) : *targetPath,
+                                 modeWithGroupReadIfNeeded(*targetPath, file.mode),
+                                 backup.newContentPath(fileRecord),
+                                 qUncompress(file.compressedContent));
 }
 
 } // namespace
@@ -123,31 +125,32 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     const Result<QList<HomeChanges>> changedHomes = homesToWrite(homes);
     if (!changedHomes)
         return tl::unexpected(changedHomes.error());
-    QStringList paths;
+    QStringList homePaths;
     for (const HomeChanges &home : *changedHomes)
-        paths.append(home.home);
-    const AsOwner owner(paths);
-    const auto saveFiles = [&](BackupSet &set, qsizetype index) -> Result<> {
-        const HomeChanges &home = changedHomes->at(index);
-        if (progress && !progress(int(index)))
+        homePaths.append(home.home);
+    const AsOwner ownerScope(homePaths);
+    const auto fillBackup = [&](BackupSet &backup, qsizetype homeIndex) -> Result<> {
+        const HomeChanges &home = changedHomes->at(homeIndex);
+        if (progress && !progress(int(homeIndex)))
             return fail(Text::tr("stopped; nothing was changed"));
         for (const PendingFile &file : home.files) {
-            if (const Result<> saved = saveFile(set, file); !saved)
-                return saved;
+            if (const Result<> storeResult = storeFileInBackup(backup, file); !storeResult)
+                return storeResult;
         }
         return {};
     };
-    const Result<QList<BackupSet>> sets =
-        writeSets(paths, {{kBackupPlanFileName, planJson}}, saveFiles);
-    if (!sets)
-        return tl::unexpected(sets.error());
+    const Result<QList<BackupSet>> backups =
+        deployWithBackups(homePaths, {{kBackupPlanFileName, planJson}}, fillBackup);
+    if (!backups)
+        return tl::unexpected(backups.error());
 
     QList<AppliedHome> appliedHomes;
-    for (qsizetype i = 0; i < sets->size(); ++i) {
-        QStringList files;
+    for (qsizetype i = 0; i < backups->size(); ++i) {
+        QStringList changedPaths;
         for (const PendingFile &file : changedHomes->at(i).files)
-            files.append(file.saved.path);
-        appliedHomes.append({changedHomes->at(i).nodeId, paths[i], files, sets->at(i).folder()});
+            changedPaths.append(file.saved.path);
+        appliedHomes.append(
+            {changedHomes->at(i).nodeId, homePaths[i], changedPaths, backups->at(i).folder()});
     }
     return appliedHomes;
 }

@@ -39,26 +39,28 @@ QList<gid_t> threadGroups()
 void setThreadGroups(const QList<gid_t> &groups)
 {
 #ifdef SYS_setgroups32
-    constexpr long kSyscallNumber = SYS_setgroups32;
+    constexpr long kSetgroupsSyscall = SYS_setgroups32;
 #else
-    constexpr long kSyscallNumber = SYS_setgroups;
+    constexpr long kSetgroupsSyscall = SYS_setgroups;
 #endif
-    ::syscall(kSyscallNumber, size_t(groups.size()), groups.constData());
+    ::syscall(kSetgroupsSyscall, size_t(groups.size()), groups.constData());
 }
 
 /// Returns the groups of the folder's owner, primary group first. If the owner is not in the user
 /// database, returns the group of the folder.
-QList<gid_t> folderOwnerGroups(const struct stat &home)
+QList<gid_t> folderOwnerGroups(const struct stat &homeStatus)
 {
-    struct passwd account {};
-    struct passwd *found = nullptr;
-    std::array<char, 16384> buffer{};
-    if (::getpwuid_r(home.st_uid, &account, buffer.data(), buffer.size(), &found) != 0 || !found)
-        return {home.st_gid};
-    int count = 1024;
-    QList<gid_t> groups(count);
-    ::getgrouplist(account.pw_name, account.pw_gid, groups.data(), &count);
-    groups.resize(qMin(count, int(groups.size())));
+    struct passwd userRecord {};
+    struct passwd *matchedUser = nullptr;
+    std::array<char, 16384> userRecordBuffer{};
+    if (::getpwuid_r(homeStatus.st_uid, &userRecord, userRecordBuffer.data(),
+                     userRecordBuffer.size(), &matchedUser) != 0 ||
+        !matchedUser)
+        return {homeStatus.st_gid};
+    int groupCount = 1024;
+    QList<gid_t> groups(groupCount);
+    ::getgrouplist(userRecord.pw_name, userRecord.pw_gid, groups.data(), &groupCount);
+    groups.resize(qMin(groupCount, int(groups.size())));
     return groups;
 }
 
@@ -66,29 +68,29 @@ QList<gid_t> folderOwnerGroups(const struct stat &home)
 
 AsOwner::AsOwner(const QStringList &homes)
 {
-    const std::optional<struct stat> home = firstNonRootFolderStatus(homes);
-    if (!home || ::setfsuid(uid_t(-1)) != 0)
+    const std::optional<struct stat> homeStatus = firstNonRootFolderStatus(homes);
+    if (!homeStatus || ::setfsuid(uid_t(-1)) != 0)
         return;
-    m_hasSwitched = true;
-    m_previousGroups = threadGroups();
-    const QList<gid_t> groups = folderOwnerGroups(*home);
+    m_hasSwitchedUser = true;
+    m_previousSupplementaryGroups = threadGroups();
+    const QList<gid_t> groups = folderOwnerGroups(*homeStatus);
     setThreadGroups(groups);
-    m_previousGroup = gid_t(::setfsgid(groups.first()));
+    m_previousPrimaryGroup = gid_t(::setfsgid(groups.first()));
     // setfsuid() and setfsgid() do not report errors, so read the IDs back (by passing -1) to check
     // that the switch to the owner succeeded.
-    std::ignore = ::setfsuid(home->st_uid);
-    m_hasFailed = uid_t(::setfsuid(uid_t(-1))) != home->st_uid ||
-                  gid_t(::setfsgid(gid_t(-1))) != groups.first();
+    std::ignore = ::setfsuid(homeStatus->st_uid);
+    m_hasSwitchFailed = uid_t(::setfsuid(uid_t(-1))) != homeStatus->st_uid ||
+                        gid_t(::setfsgid(gid_t(-1))) != groups.first();
 }
 
 AsOwner::~AsOwner()
 {
-    if (!m_hasSwitched)
+    if (!m_hasSwitchedUser)
         return;
     // Switching back to root cannot fail, because the process still runs as root.
     std::ignore = ::setfsuid(0);
-    std::ignore = ::setfsgid(m_previousGroup);
-    setThreadGroups(m_previousGroups);
+    std::ignore = ::setfsgid(m_previousPrimaryGroup);
+    setThreadGroups(m_previousSupplementaryGroups);
 }
 
 } // namespace das

@@ -18,13 +18,13 @@ public:
 
     /// Returns true if this thread is root and the system refused the switch, for example in a
     /// container without CAP_SETUID. Nothing may be written into the installation folders then.
-    bool hasFailed() const { return m_hasFailed; }
+    bool hasFailed() const { return m_hasSwitchFailed; }
 
 private:
-    bool m_hasFailed = false;
-    bool m_hasSwitched = false; ///< True if the destructor must switch back to root.
-    gid_t m_previousGroup = 0;
-    QList<gid_t> m_previousGroups;
+    bool m_hasSwitchFailed = false;
+    bool m_hasSwitchedUser = false; ///< True if the destructor must switch back to root.
+    gid_t m_previousPrimaryGroup = 0;
+    QList<gid_t> m_previousSupplementaryGroups;
 };
 
 } // namespace das

@@ -17,7 +17,7 @@ namespace das {
 namespace {
 
 constexpr QLatin1StringView kRestoredSuffix{".restored"};
-constexpr int kPrivateMode = 0600;
+constexpr int kOwnerOnlyFileMode = 0600;
 
 QString parseHashField(const QString &field)
 {
@@ -37,14 +37,14 @@ Result<QList<SavedFile>> readSavedFilesList(const QString &path)
     QList<SavedFile> files;
     const QStringList lines = QString::fromUtf8(*bytes).split(u'\n', Qt::SkipEmptyParts);
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        const QString before = lines[i].section(u' ', 0, 0);
-        const QString after = lines[i].section(u' ', 1, 1);
-        const QString name = lines[i].section(u' ', 2);
-        const bool isUnsafePath =
-            name.isEmpty() || name.startsWith(u'/') || name.split(u'/').contains(u".."_s);
-        if (isUnsafePath || after.isEmpty())
+        const QString hashBefore = lines[i].section(u' ', 0, 0);
+        const QString hashAfter = lines[i].section(u' ', 1, 1);
+        const QString relativePath = lines[i].section(u' ', 2);
+        const bool isUnsafePath = relativePath.isEmpty() || relativePath.startsWith(u'/') ||
+                                  relativePath.split(u'/').contains(u".."_s);
+        if (isUnsafePath || hashAfter.isEmpty())
             return fail(Text::tr("is not a file list of a das-setup backup"), path, int(i) + 1);
-        files.append({parseHashField(before), parseHashField(after), name});
+        files.append({parseHashField(hashBefore), parseHashField(hashAfter), relativePath});
     }
     if (files.isEmpty() && !QDir(QFileInfo(path).path() + u"/files"_s).isEmpty())
         return fail(Text::tr("is damaged: the list of saved files is empty"), path);
@@ -57,7 +57,7 @@ QString linkListFileName(bool isRemoval)
     return isRemoval ? u"unlink"_s : u"link"_s;
 }
 
-QStringList readHomes(const QString &path)
+QStringList readDeploymentHomePaths(const QString &path)
 {
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
@@ -70,30 +70,30 @@ QStringList readHomes(const QString &path)
 
 Result<BackupSet> readBackup(const QString &home, const QString &name)
 {
-    BackupSet set{home, name, {}, {}, {}, {}, {}, {}};
-    const QDir folder(set.folder());
+    BackupSet backup{home, name, {}, {}, {}, {}, {}, {}};
+    const QDir folder(backup.folder());
     const Result<QList<SavedFile>> files = readSavedFilesList(folder.filePath(u"list"_s));
     if (!files)
         return tl::unexpected(files.error());
-    set.files = *files;
-    const Result<QByteArray> openMarker = readRegularFile(folder.filePath(u"open"_s));
-    set.state = name.endsWith(kRestoredSuffix) ? BackupState::Restored
-                : openMarker                   ? BackupState::Interrupted
-                                               : BackupState::Applied;
-    set.isBeingRestored = openMarker && !openMarker->isEmpty();
-    set.homes = readHomes(folder.filePath(u"run.json"_s));
+    backup.files = *files;
+    const Result<QByteArray> inProgressMarker = readRegularFile(folder.filePath(u"open"_s));
+    backup.state = name.endsWith(kRestoredSuffix) ? BackupState::Restored
+                   : inProgressMarker             ? BackupState::Interrupted
+                                                  : BackupState::Applied;
+    backup.isBeingRestored = inProgressMarker && !inProgressMarker->isEmpty();
+    backup.homes = readDeploymentHomePaths(folder.filePath(u"run.json"_s));
     if (const Result<QByteArray> folders = readRegularFile(folder.filePath(u"folders"_s)))
-        set.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
-    set.folders.sort();
+        backup.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
+    backup.folders.sort();
     for (const bool isRemoval : {false, true}) {
-        const Result<QByteArray> linkList =
+        const Result<QByteArray> symlinkListContent =
             readRegularFile(folder.filePath(linkListFileName(isRemoval)));
-        const QStringList lines =
-            QFile::decodeName(linkList.value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
+        const QStringList lines = QFile::decodeName(symlinkListContent.value_or(QByteArray()))
+                                      .split(u'\n', Qt::SkipEmptyParts);
         for (qsizetype i = 0; i < lines.size(); i += 2)
-            set.links.append({lines[i], lines.value(i + 1), isRemoval});
+            backup.links.append({lines[i], lines.value(i + 1), isRemoval});
     }
-    return set;
+    return backup;
 }
 
 Result<> checkReadable(const QString &folder)
@@ -111,12 +111,12 @@ QString BackupSet::folder() const
     return backupFolder(home) + u'/' + (name.isEmpty() ? u"new"_s : name);
 }
 
-QString BackupSet::savedCopyPath(const SavedFile &file) const
+QString BackupSet::oldContentPath(const SavedFile &file) const
 {
     return folder() + u"/files/"_s + file.path;
 }
 
-QString BackupSet::writtenCopyPath(const SavedFile &file) const
+QString BackupSet::newContentPath(const SavedFile &file) const
 {
     return folder() + u"/written/"_s + file.path;
 }
@@ -131,10 +131,10 @@ QString ownerReferenceFile(const QString &home)
     return home + u"/bin/version.txt"_s;
 }
 
-Result<QList<BackupSet>> backupSets(const QString &home)
+Result<QList<BackupSet>> listBackups(const QString &home)
 {
     const AsOwner owner({home});
-    QList<BackupSet> sets;
+    QList<BackupSet> backups;
     if (const Result<> accessCheck = checkReadable(backupFolder(home)); !accessCheck)
         return tl::unexpected(accessCheck.error());
     const QDir folder(backupFolder(home));
@@ -145,81 +145,83 @@ Result<QList<BackupSet>> backupSets(const QString &home)
         // Skip a backup without a file list: it is left over from an interrupted deletion.
         if (!folder.exists(name + u"/list"_s))
             continue;
-        const Result<BackupSet> set = readBackup(home, name);
-        if (!set)
-            return tl::unexpected(set.error());
-        sets.append(*set);
+        const Result<BackupSet> backup = readBackup(home, name);
+        if (!backup)
+            return tl::unexpected(backup.error());
+        backups.append(*backup);
     }
-    return sets;
+    return backups;
 }
 
 QString newBackupName(const QStringList &homes)
 {
-    QString time = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
-    int counter = 101;
+    QString timestamp = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
+    int sequenceNumber = 101;
     for (const QString &home : homes) {
         for (const QString &name : QDir(backupFolder(home)).entryList({u"*Z-*"_s}, QDir::Dirs)) {
-            const QString existingTime = name.section(u'-', 0, 0);
-            const int nextCounter = name.section(u'-', 1).section(u'.', 0, 0).toInt() + 1;
-            if (existingTime >= time) {
-                counter = existingTime > time ? nextCounter : qMax(counter, nextCounter);
-                time = existingTime;
+            const QString existingTimestamp = name.section(u'-', 0, 0);
+            const int nextSequenceNumber = name.section(u'-', 1).section(u'.', 0, 0).toInt() + 1;
+            if (existingTimestamp >= timestamp) {
+                sequenceNumber = existingTimestamp > timestamp
+                                     ? nextSequenceNumber
+                                     : qMax(sequenceNumber, nextSequenceNumber);
+                timestamp = existingTimestamp;
             }
         }
     }
-    return u"%1-%2"_s.arg(time).arg(counter);
+    return u"%1-%2"_s.arg(timestamp).arg(sequenceNumber);
 }
 
-Result<> renameSet(BackupSet &set, const QString &name)
+Result<> renameBackup(BackupSet &backup, const QString &name)
 {
-    const QString from = set.folder();
-    set.name = name;
-    return renameFile(from, set.folder());
+    const QString oldFolderPath = backup.folder();
+    backup.name = name;
+    return renameFile(oldFolderPath, backup.folder());
 }
 
-Result<> syncSets(const QList<BackupSet> &sets)
+Result<> flushBackupsToDisk(const QList<BackupSet> &backups)
 {
     QStringList folders;
-    for (const BackupSet &set : sets)
-        folders.append(set.folder());
+    for (const BackupSet &backup : backups)
+        folders.append(backup.folder());
     return syncFileSystems(folders);
 }
 
-Result<> closeSets(const QList<BackupSet> &sets)
+Result<> markBackupsApplied(const QList<BackupSet> &backups)
 {
-    for (const BackupSet &set : sets) {
-        if (const Result<> removeResult = removeFile(set.folder() + u"/open"_s); !removeResult)
+    for (const BackupSet &backup : backups) {
+        if (const Result<> removeResult = removeFile(backup.folder() + u"/open"_s); !removeResult)
             return removeResult;
     }
-    return syncSets(sets);
+    return flushBackupsToDisk(backups);
 }
 
-Result<> writeMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text)
+Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text)
 {
-    return createFileWithOwnerOf(ownerReferenceFile(set.home), kPrivateMode,
-                                 set.folder() + u'/' + name, text);
+    return createFileWithOwnerOf(ownerReferenceFile(backup.home), kOwnerOnlyFileMode,
+                                 backup.folder() + u'/' + name, text);
 }
 
-Result<> replaceMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text)
+Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text)
 {
-    const QString path = set.folder() + u'/' + name;
-    const QString suffix = u".tmp"_s;
-    return removeFile(path + suffix)
-        .and_then([&] { return writeMetadataFile(set, name + suffix, text); })
-        .and_then([&] { return syncSets({set}); })
-        .and_then([&] { return renameFile(path + suffix, path); });
+    const QString path = backup.folder() + u'/' + name;
+    const QString temporarySuffix = u".tmp"_s;
+    return removeFile(path + temporarySuffix)
+        .and_then([&] { return writeMetadataFile(backup, name + temporarySuffix, text); })
+        .and_then([&] { return flushBackupsToDisk({backup}); })
+        .and_then([&] { return renameFile(path + temporarySuffix, path); });
 }
 
-Result<QByteArray> savedFilesList(const QList<SavedFile> &files)
+Result<QByteArray> formatSavedFilesList(const QList<SavedFile> &files)
 {
-    QByteArray list;
+    QByteArray listContent;
     for (const SavedFile &file : files) {
         if (file.path.contains(u'\n'))
             return fail(Text::tr("the file name contains a line break; rename it"), file.path);
-        list += formatHashField(file.before) + ' ' + formatHashField(file.after) + ' ' +
-                file.path.toUtf8() + '\n';
+        listContent += formatHashField(file.before) + ' ' + formatHashField(file.after) + ' ' +
+                       file.path.toUtf8() + '\n';
     }
-    return list;
+    return listContent;
 }
 
 } // namespace das

@@ -25,8 +25,8 @@ struct SavedFile {
     bool operator==(const SavedFile &) const = default;
 };
 
-/// A symbolic link to the installation folder that a deployment created or removed. Spark needs
-/// such links to find its files under the same path on every node.
+/// A symbolic link that points to an installation folder and that a deployment created or removed.
+/// Such links give Spark the same installation path on every node.
 struct SavedLink {
     QString path;
     QString target;
@@ -60,10 +60,11 @@ struct BackupSet {
 
     /// Returns the path of the backup's folder.
     QString folder() const;
-    /// Returns the path of the copy that has the content of `file` before the deployment.
-    QString savedCopyPath(const SavedFile &file) const;
-    /// Returns the path of the copy that has the deployed content of `file`.
-    QString writtenCopyPath(const SavedFile &file) const;
+    /// Returns the path at which the backup stores the content that `file` had before the
+    /// deployment.
+    QString oldContentPath(const SavedFile &file) const;
+    /// Returns the path at which the backup stores the content that the deployment wrote to `file`.
+    QString newContentPath(const SavedFile &file) const;
 };
 
 /// The name of the file in a backup that contains the deployed plan.
@@ -72,12 +73,12 @@ inline const QString kBackupPlanFileName = u"plan.dasplan"_s;
 /// Returns the folder that contains all backups of the installation folder `home`.
 QString backupFolder(const QString &home);
 
-/// Returns the path of bin/version.txt, which every product pack has. Backup metadata and new
-/// files get the owner of this file.
+/// Returns the path of bin/version.txt, which exists in every installation. Files that a deployment
+/// creates are given the same owner as bin/version.txt.
 QString ownerReferenceFile(const QString &home);
 
 /// Returns the backups of an installation folder, oldest first. Fails if one cannot be read.
-Result<QList<BackupSet>> backupSets(const QString &home);
+Result<QList<BackupSet>> listBackups(const QString &home);
 
 /// Returns a backup name, made of the UTC time and a counter, that sorts after all existing
 /// backups of `homes`.
@@ -85,23 +86,23 @@ QString newBackupName(const QStringList &homes);
 
 /// Atomically renames the backup's folder. Naming a new backup commits it: from then on, an
 /// interrupted deployment can be detected and restored. Fails if the folder cannot be renamed.
-Result<> renameSet(BackupSet &set, const QString &name);
+Result<> renameBackup(BackupSet &backup, const QString &name);
 
 /// Flushes the backups to disk. Fails if a file system reports an error.
-Result<> syncSets(const QList<BackupSet> &sets);
+Result<> flushBackupsToDisk(const QList<BackupSet> &backups);
 
 /// Marks the backups as applied by removing their `open` marker files, and flushes them to disk.
 /// Fails if either step fails.
-Result<> closeSets(const QList<BackupSet> &sets);
+Result<> markBackupsApplied(const QList<BackupSet> &backups);
 
 /// Creates the metadata file `name` in a backup, readable only by its owner. Fails if the file
 /// exists or cannot be written.
-Result<> writeMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text);
+Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text);
 
 /// Atomically replaces a metadata file of a committed backup. Fails if it cannot be written.
-Result<> replaceMetadataFile(const BackupSet &set, const QString &name, const QByteArray &text);
+Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text);
 
-/// Returns the content of the backup's `list` file. Fails if a path contains a line break.
-Result<QByteArray> savedFilesList(const QList<SavedFile> &files);
+/// Returns the content of the backup's `listContent` file. Fails if a path contains a line break.
+Result<QByteArray> formatSavedFilesList(const QList<SavedFile> &files);
 
 } // namespace das

@@ -10,7 +10,8 @@ namespace das {
 /// Files that were deployed earlier and not edited since are computed from their originals in the
 /// backups, so the result matches a fresh installation. Files that only an earlier plan needed are
 /// reverted or removed (FileChange::after is empty). Added jars stay, as they may be in use.
-/// Call PackChanges::setPack() before using `plan` again.
-Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const PackSource &home);
+/// Call PackChanges::setPack() before using `changeBuilder` again.
+Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &node,
+                                  const PackSource &home);
 
 } // namespace das

@@ -24,40 +24,41 @@ const QString kLockFolder = u"/lock"_s;
 
 /// Returns "PID@HOST", the name of the file that a lock holder creates in das-setup-backup/lock.
 /// lock_home() in resources/scripts/common.sh uses the same format.
-QString lockEntryName(qint64 processId)
+QString lockFileNameForProcess(qint64 processId)
 {
     return u"%1@%2"_s.arg(processId).arg(QSysInfo::machineHostName());
 }
 
 /// Returns whether the process that created a lock entry may still be running. A process on
 /// another host is assumed to be running.
-bool mayStillBeRunning(const QString &entry)
+bool isLockHolderPossiblyAlive(const QString &lockFileName)
 {
-    const qint64 processId = entry.section(u'@', 0, 0).toLongLong();
-    return entry != lockEntryName(processId) || ::kill(pid_t(processId), 0) == 0 || errno != ESRCH;
+    const qint64 processId = lockFileName.section(u'@', 0, 0).toLongLong();
+    return lockFileName != lockFileNameForProcess(processId) || ::kill(pid_t(processId), 0) == 0 ||
+           errno != ESRCH;
 }
 
-QStringList lockEntries(const QString &lock)
+QStringList listLockFiles(const QString &lockFolder)
 {
-    return QDir(lock).entryList(QDir::Files | QDir::Hidden);
+    return QDir(lockFolder).entryList(QDir::Files | QDir::Hidden);
 }
 
-tl::unexpected<Error> lockedError(const QString &home, const QString &entry)
+tl::unexpected<Error> alreadyLockedError(const QString &home, const QString &lockFileName)
 {
     return fail(
         Text::tr("another das-setup is deploying here (process %1 on %2); try again later. If that "
                  "process has ended, remove %3")
-            .arg(entry.section(u'@', 0, 0), entry.section(u'@', 1),
+            .arg(lockFileName.section(u'@', 0, 0), lockFileName.section(u'@', 1),
                  backupFolder(home) + kLockFolder),
         home);
 }
 
 /// Fails if the backup folder is or contains a symbolic link, which could redirect writes.
-Result<> checkNoSymlinks(const QString &backups)
+Result<> checkNoSymlinks(const QString &backupRoot)
 {
-    QDirIterator files(backups, QDir::AllEntries | QDir::Hidden | QDir::System,
+    QDirIterator files(backupRoot, QDir::AllEntries | QDir::Hidden | QDir::System,
                        QDirIterator::Subdirectories);
-    QFileInfo file(backups);
+    QFileInfo file(backupRoot);
     while (!file.isSymLink() && files.hasNext())
         file = QFileInfo(files.next());
     if (!file.isSymLink())
@@ -65,14 +66,15 @@ Result<> checkNoSymlinks(const QString &backups)
     return fail(Text::tr("must not be a symbolic link; remove it"), file.filePath());
 }
 
-/// Fails unless the newly created file `written` has the same owner as the installation folder.
-Result<> checkOwner(const QString &home, const QString &written)
+/// Fails unless the newly created file `createdFilePath` has the same owner as the installation
+/// folder.
+Result<> checkFileOwnerMatchesHome(const QString &home, const QString &createdFilePath)
 {
-    const Result<std::optional<struct stat>> owner = statusOf(home);
-    const Result<std::optional<struct stat>> writtenStatus = statusOf(written);
-    if (!owner || !writtenStatus)
-        return tl::unexpected(owner ? writtenStatus.error() : owner.error());
-    if (*owner && *writtenStatus && (*owner)->st_uid == (*writtenStatus)->st_uid)
+    const Result<std::optional<struct stat>> homeStatus = statusOf(home);
+    const Result<std::optional<struct stat>> createdFileStatus = statusOf(createdFilePath);
+    if (!homeStatus || !createdFileStatus)
+        return tl::unexpected(homeStatus ? createdFileStatus.error() : homeStatus.error());
+    if (*homeStatus && *createdFileStatus && (*homeStatus)->st_uid == (*createdFileStatus)->st_uid)
         return {};
     return fail(
         Text::tr("belongs to another user; deploy this node separately, as that user or as root"),
@@ -87,63 +89,69 @@ Result<HomeLock> HomeLock::take(const QString &home)
         return fail(
             Text::tr("root cannot switch to the owner of this folder; run das-setup as that user"),
             home);
-    const QString backups = backupFolder(home);
-    if (const Result<> symlinkCheck = checkNoSymlinks(backups); !symlinkCheck)
+    const QString backupRoot = backupFolder(home);
+    if (const Result<> symlinkCheck = checkNoSymlinks(backupRoot); !symlinkCheck)
         return tl::unexpected(symlinkCheck.error());
-    const QString lock = backups + kLockFolder;
-    for (const QString &entry : lockEntries(lock)) {
-        if (mayStillBeRunning(entry))
-            return lockedError(home, entry);
-        if (const Result<> removeResult = removeFile(lock + u'/' + entry); !removeResult)
+    const QString lockFolder = backupRoot + kLockFolder;
+    for (const QString &lockFileName : listLockFiles(lockFolder)) {
+        if (isLockHolderPossiblyAlive(lockFileName))
+            return alreadyLockedError(home, lockFileName);
+        if (const Result<> removeResult = removeFile(lockFolder + u'/' + lockFileName);
+            !removeResult)
             return tl::unexpected(removeResult.error());
     }
-    QDir().rmdir(lock);
-    const QString ownLockFileName = lockEntryName(::getpid());
-    Result<> lockResult = makeFolders(lock, home, kPrivateFolderMode);
+    QDir().rmdir(lockFolder);
+    const QString thisProcessLockFile = lockFileNameForProcess(::getpid());
+    Result<> lockResult = makeFolders(lockFolder, home, kPrivateFolderMode);
     if (lockResult)
         lockResult = createFileWithOwnerOf(ownerReferenceFile(home), 0600,
-                                           lock + u'/' + ownLockFileName, {});
+                                           lockFolder + u'/' + thisProcessLockFile, {});
     if (lockResult)
-        lockResult = checkOwner(home, lock + u'/' + ownLockFileName);
+        lockResult = checkFileOwnerMatchesHome(home, lockFolder + u'/' + thisProcessLockFile);
     if (!lockResult) {
         // A failure is harmless: the next das-setup process removes the stale lock file.
-        std::ignore = removeFile(lock + u'/' + ownLockFileName);
-        QDir().rmdir(lock);
-        // Remove the backup folder if it is empty. It may belong to the wrong user, which would
-        // block the owner of the installation folder.
-        QDir().rmdir(backups);
+        std::ignore = removeFile(lockFolder + u'/' + thisProcessLockFile);
+        QDir().rmdir(lockFolder);
+        // Remove the backup folder if it is empty. This process may have just created it as the
+        // wrong user, and the installation folder's owner could then not write backups there.
+        QDir().rmdir(backupRoot);
         return tl::unexpected(lockResult.error());
     }
-    // Check again: if two processes lock at the same time, at least one finds the other's entry.
-    for (const QString &entry : lockEntries(lock)) {
-        if (entry == ownLockFileName)
+    // Look for other lock files again. If two processes create their lock files at the same time,
+    // at least one of them sees the other's file and gives up.
+    for (const QString &lockFileName : listLockFiles(lockFolder)) {
+        if (lockFileName == thisProcessLockFile)
             continue;
         // Give up the lock. If the removal fails, a later process removes the stale lock file.
-        std::ignore = removeFile(lock + u'/' + ownLockFileName);
-        return lockedError(home, entry);
+        std::ignore = removeFile(lockFolder + u'/' + thisProcessLockFile);
+        return alreadyLockedError(home, lockFileName);
     }
     return HomeLock(home);
 }
 
-HomeLock::HomeLock(HomeLock &&other) noexcept : m_home(std::exchange(other.m_home, {})) {}
+HomeLock::HomeLock(HomeLock &&other) noexcept
+    : m_lockedHomePath(std::exchange(other.m_lockedHomePath, {}))
+{
+}
 
 HomeLock &HomeLock::operator=(HomeLock &&other) noexcept
 {
-    std::swap(m_home, other.m_home);
+    std::swap(m_lockedHomePath, other.m_lockedHomePath);
     return *this;
 }
 
 HomeLock::~HomeLock()
 {
-    if (m_home.isEmpty())
+    if (m_lockedHomePath.isEmpty())
         return;
     BackupSet uncommittedBackup;
-    uncommittedBackup.home = m_home;
+    uncommittedBackup.home = m_lockedHomePath;
     QDir(uncommittedBackup.folder()).removeRecursively();
-    QDir lock(backupFolder(m_home) + kLockFolder);
-    if (!lock.removeRecursively())
-        lock.removeRecursively(); // Retry, because a leftover lock would block other deployments.
-    QDir().rmdir(backupFolder(m_home));
+    QDir lockFolder(backupFolder(m_lockedHomePath) + kLockFolder);
+    if (!lockFolder.removeRecursively())
+        lockFolder
+            .removeRecursively(); // Retry, because a leftover lock would block other deployments.
+    QDir().rmdir(backupFolder(m_lockedHomePath));
 }
 
 } // namespace das

@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kSameDeploymentSeconds = 15 * 60;
+constexpr qint64 kMaxDeploymentDurationSeconds = 15 * 60;
 
 QDateTime backupTime(const QString &name)
 {
@@ -30,38 +30,38 @@ bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &set
     const QList<BackupSet> &sets = deployment.sets;
     if (set.name == sets.first().name)
         return true;
-    const auto isFromScript = [](const BackupSet &backup) { return backup.homes.isEmpty(); };
-    return isFromScript(set) && std::ranges::all_of(sets, isFromScript) &&
+    const auto isMadeByApplyScript = [](const BackupSet &backup) { return backup.homes.isEmpty(); };
+    return isMadeByApplyScript(set) && std::ranges::all_of(sets, isMadeByApplyScript) &&
            std::ranges::find(sets, set.home, &BackupSet::home) == sets.cend() &&
-           deployment.time.secsTo(backupTime(set.name)) < kSameDeploymentSeconds;
+           deployment.time.secsTo(backupTime(set.name)) < kMaxDeploymentDurationSeconds;
 }
 
 } // namespace
 
 Result<LocalDeployment> lastDeployment(const QStringList &homes)
 {
-    QMultiMap<QString, BackupSet> setsByName;
+    QMultiMap<QString, BackupSet> backupsByName;
     for (const QString &home : homes) {
-        const Result<QList<BackupSet>> sets = backupSets(home);
+        const Result<QList<BackupSet>> sets = listBackups(home);
         if (!sets)
             return tl::unexpected(sets.error());
         for (const BackupSet &set : *sets) {
             if (set.state == BackupState::Applied)
-                setsByName.insert(set.name, set);
+                backupsByName.insert(set.name, set);
         }
     }
-    LocalDeployment last;
-    for (const BackupSet &set : std::as_const(setsByName)) {
-        if (last.sets.isEmpty() || !belongsToDeployment(last, set))
-            last = {backupTime(set.name), {}};
-        last.sets.append(set);
+    LocalDeployment latestDeployment;
+    for (const BackupSet &set : std::as_const(backupsByName)) {
+        if (latestDeployment.sets.isEmpty() || !belongsToDeployment(latestDeployment, set))
+            latestDeployment = {backupTime(set.name), {}};
+        latestDeployment.sets.append(set);
     }
-    return last;
+    return latestDeployment;
 }
 
 Result<QList<RestoredFile>> filesToRestore(const BackupSet &set)
 {
-    const AsOwner owner({set.home});
+    const AsOwner ownerScope({set.home});
     QList<RestoredFile> files;
     for (const SavedFile &file : set.files) {
         const Result<QString> currentHash =
@@ -70,7 +70,7 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &set)
             return tl::unexpected(currentHash.error());
         if (*currentHash != file.before)
             files.append({{*currentHash, file.before, file.path},
-                          set.savedCopyPath(file),
+                          set.oldContentPath(file),
                           *currentHash != file.after});
     }
     return files;
@@ -78,37 +78,38 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &set)
 
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file)
 {
-    const AsOwner owner({home});
-    const auto read = [](const QString &hash, const QString &path) -> Result<QByteArray> {
+    const AsOwner ownerScope({home});
+    const auto readIfPresent = [](const QString &hash, const QString &path) -> Result<QByteArray> {
         return hash.isEmpty() ? QByteArray() : readRegularFile(path);
     };
-    const Result<QByteArray> before = read(file.file.before, home + u'/' + file.file.path);
-    const Result<QByteArray> after = read(file.file.after, file.copy);
-    if (!before || !after)
-        return tl::unexpected(before ? after.error() : before.error());
+    const Result<QByteArray> currentContent =
+        readIfPresent(file.file.before, home + u'/' + file.file.path);
+    const Result<QByteArray> restoredContent = readIfPresent(file.file.after, file.copy);
+    if (!currentContent || !restoredContent)
+        return tl::unexpected(currentContent ? restoredContent.error() : currentContent.error());
     FileChange change;
     change.path = file.file.path;
-    change.before = *before;
-    change.after = *after;
+    change.before = *currentContent;
+    change.after = *restoredContent;
     change.isNew = file.file.before.isEmpty();
-    change.isBinary = before->contains('\0') || after->contains('\0');
+    change.isBinary = currentContent->contains('\0') || restoredContent->contains('\0');
     return change;
 }
 
-Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles edited)
+Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles editedFilePolicy)
 {
     QStringList homes;
     for (const BackupSet &set : sets) {
-        const Result<LocalDeployment> last = lastDeployment({set.home});
-        if (!last)
-            return tl::unexpected(last.error());
-        if (last->sets.value(0).name != set.name)
+        const Result<LocalDeployment> latestDeployment = lastDeployment({set.home});
+        if (!latestDeployment)
+            return tl::unexpected(latestDeployment.error());
+        if (latestDeployment->sets.value(0).name != set.name)
             return fail(
                 Text::tr("was deployed to or restored in the meantime; nothing was changed"),
                 set.home);
         homes.append(set.home);
     }
-    const Result<RestoreOutcome> outcome = restoreHomes(homes, edited);
+    const Result<RestoreOutcome> outcome = restoreHomes(homes, editedFilePolicy);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {

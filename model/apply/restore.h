@@ -41,7 +41,7 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 /// Restores `sets` with restoreHomes(), and returns the folders that were restored.
 ///
 /// Changes nothing and fails if a set is no longer the newest backup of its folder, or if a file
-/// was edited and `edited` is EditedFiles::Refuse.
-Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles edited);
+/// was edited and `editedFilePolicy` is EditedFiles::Refuse.
+Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles editedFilePolicy);
 
 } // namespace das

@@ -27,136 +27,152 @@ Result<QByteArray> readIfPresent(const QString &hash, const QString &path)
 
 /// Returns the files that were edited after the deployment, that is, whose content matches neither
 /// the old nor the new version in the backup.
-Result<QList<EditedFile>> editedFiles(const BackupSet &set)
+Result<QList<EditedFile>> editedFiles(const BackupSet &backup)
 {
-    QList<EditedFile> edited;
-    for (const SavedFile &file : set.files) {
-        const Result<QString> target = resolveTargetPath(set.home, file.path);
-        const Result<QString> hash = target ? hashOfFile(*target) : target;
-        if (!hash)
-            return tl::unexpected(hash.error());
-        if (*hash == file.before || *hash == file.after)
+    QList<EditedFile> filesEditedByHand;
+    for (const SavedFile &file : backup.files) {
+        const Result<QString> targetPath = resolveTargetPath(backup.home, file.path);
+        const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
+        if (!currentHash)
+            return tl::unexpected(currentHash.error());
+        if (*currentHash == file.before || *currentHash == file.after)
             continue;
-        const Result<QByteArray> currentContent = readIfPresent(*hash, *target);
-        const Result<QByteArray> saved = readIfPresent(file.before, set.savedCopyPath(file));
-        if (!currentContent || !saved)
-            return tl::unexpected(currentContent ? saved.error() : currentContent.error());
-        edited.append({set.home, file.path, *currentContent, *saved});
+        const Result<QByteArray> currentContent = readIfPresent(*currentHash, *targetPath);
+        const Result<QByteArray> backedUpContent =
+            readIfPresent(file.before, backup.oldContentPath(file));
+        if (!currentContent || !backedUpContent)
+            return tl::unexpected(currentContent ? backedUpContent.error()
+                                                 : currentContent.error());
+        filesEditedByHand.append({backup.home, file.path, *currentContent, *backedUpContent});
     }
-    return edited;
+    return filesEditedByHand;
 }
 
 /// Copies the current files into the backup, in place of the deployed versions, before a restore
 /// overwrites them. This preserves manual edits and allows a failed restore to be rolled back.
-Result<> saveCurrentFiles(BackupSet &set)
+Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
 {
-    for (SavedFile &file : set.files) {
-        const Result<QString> target = resolveTargetPath(set.home, file.path);
-        const Result<QString> currentHash = target ? hashOfFile(*target) : target;
-        const Result<QString> backupCopyHash = hashOfFile(set.writtenCopyPath(file));
+    for (SavedFile &file : backup.files) {
+        const Result<QString> targetPath = resolveTargetPath(backup.home, file.path);
+        const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
+        const Result<QString> backupCopyHash = hashOfFile(backup.newContentPath(file));
         if (!currentHash || !backupCopyHash)
             return tl::unexpected(currentHash ? backupCopyHash.error() : currentHash.error());
         file.after = *currentHash;
         if (currentHash->isEmpty() || *currentHash == file.before ||
             *currentHash == *backupCopyHash)
             continue;
-        const QString copy = set.writtenCopyPath(file);
-        const QString temporaryPath = copy + u".tmp"_s;
+        const QString backupCopyPath = backup.newContentPath(file);
+        const QString temporaryPath = backupCopyPath + u".tmp"_s;
         const Result<> folderResult =
-            makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
-        const Result<> removed = folderResult ? removeFile(temporaryPath) : folderResult;
-        const Result<> copyResult = removed ? copyFile(*target, temporaryPath) : removed;
-        if (const Result<> renameResult = copyResult ? renameFile(temporaryPath, copy) : copyResult;
+            makeFolders(QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
+        const Result<> removeResult = folderResult ? removeFile(temporaryPath) : folderResult;
+        const Result<> copyResult =
+            removeResult ? copyFile(*targetPath, temporaryPath) : removeResult;
+        if (const Result<> renameResult =
+                copyResult ? renameFile(temporaryPath, backupCopyPath) : copyResult;
             !renameResult)
             return renameResult;
     }
-    const Result<QByteArray> list = savedFilesList(set.files);
-    return list ? replaceMetadataFile(set, u"list"_s, *list) : tl::unexpected(list.error());
+    const Result<QByteArray> fileListContent = formatSavedFilesList(backup.files);
+    return fileListContent ? replaceMetadataFile(backup, u"list"_s, *fileListContent)
+                           : tl::unexpected(fileListContent.error());
 }
 
 /// Restores the files of all backups. After a failure, some files may already be restored.
-Result<> restoreFiles(QList<BackupSet> &sets)
+Result<> restoreFiles(QList<BackupSet> &backups)
 {
-    for (BackupSet &set : sets) {
-        if (const Result<> saveResult = saveCurrentFiles(set); !saveResult)
+    for (BackupSet &backup : backups) {
+        if (const Result<> saveResult = copyCurrentFilesIntoBackup(backup); !saveResult)
             return saveResult;
     }
-    for (const BackupSet &set : std::as_const(sets)) {
-        if (const Result<> markerResult = replaceMetadataFile(set, u"open"_s, "back\n");
+    for (const BackupSet &backup : std::as_const(backups)) {
+        if (const Result<> markerResult = replaceMetadataFile(backup, u"open"_s, "back\n");
             !markerResult)
             return markerResult;
     }
-    return switchFiles(sets, FileVersion::Saved);
+    return installFileVersion(backups, FileVersion::Saved);
 }
 
 /// Returns the installation folders to their state before restoreFiles() failed.
-Result<> revertFailedRestore(const QList<BackupSet> &sets)
+Result<> revertFailedRestore(const QList<BackupSet> &backups)
 {
-    return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
+    return installFileVersion(backups, FileVersion::Written).and_then([&backups] {
+        return markBackupsApplied(backups);
+    });
 }
 
-bool isInterrupted(const BackupSet &set)
+bool isInterrupted(const BackupSet &backup)
 {
-    return set.state == BackupState::Interrupted;
+    return backup.state == BackupState::Interrupted;
 }
 
-Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
+Result<QList<RestoredHome>> restoreBackups(QList<BackupSet> backups)
 {
-    if (const Result<> restoreResult = restoreFiles(sets); !restoreResult) {
+    if (const Result<> restoreResult = restoreFiles(backups); !restoreResult) {
         Error error = restoreResult.error();
-        if (std::ranges::any_of(sets, isInterrupted) || !revertFailedRestore(sets))
+        if (std::ranges::any_of(backups, isInterrupted) || !revertFailedRestore(backups))
             error.message += Text::tr("; fix the cause, then run das-setup restore again");
         return tl::unexpected(error);
     }
     QList<RestoredHome> homes;
-    for (BackupSet &set : sets) {
-        RestoredHome restored{set.home, {}, {}, isInterrupted(set)};
-        for (const SavedFile &file : std::as_const(set.files))
-            restored.files.append(file.path);
-        if (const Result<> renameResult = renameSet(set, set.name + u".restored"_s); !renameResult)
+    for (BackupSet &backup : backups) {
+        RestoredHome restoredHome{backup.home, {}, {}, isInterrupted(backup)};
+        for (const SavedFile &file : std::as_const(backup.files))
+            restoredHome.files.append(file.path);
+        if (const Result<> renameResult = renameBackup(backup, backup.name + u".restored"_s);
+            !renameResult)
             return tl::unexpected(renameResult.error());
-        restored.backup = set.folder();
-        homes.append(restored);
+        restoredHome.backup = backup.folder();
+        homes.append(restoredHome);
     }
-    return syncSets(sets).map([&homes] { return homes; });
+    return flushBackupsToDisk(backups).map([&homes] { return homes; });
 }
 
 /// Returns the newest backup of `home` that has not been restored, if there is one.
 Result<std::optional<BackupSet>> newestBackup(const QString &home)
 {
-    Result<QList<BackupSet>> sets = backupSets(home);
-    if (!sets)
-        return tl::unexpected(sets.error());
-    sets->removeIf([](const BackupSet &set) { return set.state == BackupState::Restored; });
-    return sets->isEmpty() ? std::nullopt : std::optional(sets->last());
+    Result<QList<BackupSet>> backups = listBackups(home);
+    if (!backups)
+        return tl::unexpected(backups.error());
+    backups->removeIf(
+        [](const BackupSet &backup) { return backup.state == BackupState::Restored; });
+    return backups->isEmpty() ? std::nullopt : std::optional(backups->last());
 }
 
 std::optional<BackupSet> newestBackupIfNamed(const QString &home, const QString &name)
 {
-    const Result<std::optional<BackupSet>> newest = newestBackup(home);
-    return newest && *newest && (*newest)->name == name ? *newest : std::nullopt;
+    const Result<std::optional<BackupSet>> latestBackup = newestBackup(home);
+    return latestBackup && *latestBackup && (*latestBackup)->name == name ? *latestBackup
+                                                                          : std::nullopt;
 }
 
-/// Returns whether an interrupted deployment had already written all its files. Backups are marked
-/// as applied only after the last file, so one applied backup in any of its folders proves this.
-bool wasFullyDeployed(const BackupSet &set)
+/// Returns true if an interrupted deployment had already written all its files. A deployment marks
+/// its backups as applied only after writing the last file, so it is enough to find one of its
+/// backups in the applied state.
+bool wasFullyDeployed(const BackupSet &backup)
 {
-    return !set.isBeingRestored && std::ranges::any_of(set.homes, [&set](const QString &home) {
-        const std::optional<BackupSet> other = newestBackupIfNamed(home, set.name);
-        return other && other->state == BackupState::Applied;
-    });
+    return !backup.isBeingRestored &&
+           std::ranges::any_of(backup.homes, [&backup](const QString &home) {
+               const std::optional<BackupSet> siblingBackup =
+                   newestBackupIfNamed(home, backup.name);
+               return siblingBackup && siblingBackup->state == BackupState::Applied;
+           });
 }
 
-/// Locks the folders and returns the newest backup of each. If any of these is interrupted, returns
-/// only the backups of the interrupted deployments, including those in folders outside `homes`.
-Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<HomeLock> &locks)
+/// Locks the installation folders and returns the newest backup of each.
+///
+/// If a deployment was interrupted, only the backups of that deployment are returned. They may
+/// include backups in installation folders that are not in `homes`.
+Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
+                                                     std::vector<HomeLock> &locks)
 {
-    QList<BackupSet> sets;
+    QList<BackupSet> backups;
     QSet<QString> visitedHomes;
-    QSet<QString> interrupted;
-    QStringList pendingHomes = homes;
-    while (!pendingHomes.isEmpty()) {
-        const Result<QString> home = realPathOf(pendingHomes.takeFirst());
+    QSet<QString> interruptedBackupNames;
+    QStringList homesToVisit = homes;
+    while (!homesToVisit.isEmpty()) {
+        const Result<QString> home = realPathOf(homesToVisit.takeFirst());
         if (!home)
             return tl::unexpected(home.error());
         if (visitedHomes.contains(*home))
@@ -172,88 +188,90 @@ Result<QList<BackupSet>> setsToRestore(const QStringList &homes, std::vector<Hom
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
-        const Result<std::optional<BackupSet>> newest = newestBackup(*home);
-        if (!newest)
-            return tl::unexpected(newest.error());
-        if (!newest->has_value())
+        const Result<std::optional<BackupSet>> latestBackup = newestBackup(*home);
+        if (!latestBackup)
+            return tl::unexpected(latestBackup.error());
+        if (!latestBackup->has_value())
             continue; // Another process restored the backup before the lock was acquired.
-        const BackupSet &set = **newest;
-        sets.append(set);
-        if (!isInterrupted(set))
+        const BackupSet &backup = **latestBackup;
+        backups.append(backup);
+        if (!isInterrupted(backup))
             continue;
-        interrupted.insert(set.name);
-        for (const QString &other : wasFullyDeployed(set) ? QStringList() : set.homes) {
-            const std::optional<BackupSet> otherHomeBackup = newestBackupIfNamed(other, set.name);
-            if (otherHomeBackup && isInterrupted(*otherHomeBackup))
-                pendingHomes.append(other);
+        interruptedBackupNames.insert(backup.name);
+        for (const QString &siblingHome : wasFullyDeployed(backup) ? QStringList() : backup.homes) {
+            const std::optional<BackupSet> siblingBackup =
+                newestBackupIfNamed(siblingHome, backup.name);
+            if (siblingBackup && isInterrupted(*siblingBackup))
+                homesToVisit.append(siblingHome);
         }
     }
-    if (!interrupted.isEmpty())
-        sets.removeIf([&](const BackupSet &set) { return !interrupted.contains(set.name); });
-    return sets;
+    if (!interruptedBackupNames.isEmpty())
+        backups.removeIf(
+            [&](const BackupSet &backup) { return !interruptedBackupNames.contains(backup.name); });
+    return backups;
 }
 
 } // namespace
 
-Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited)
+Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles editedFilePolicy)
 {
-    const AsOwner owner(homes);
-    std::vector<HomeLock> locks; // Declared after `owner`, so the locks are released first.
-    const Result<QList<BackupSet>> sets = setsToRestore(homes, locks);
-    if (!sets)
-        return tl::unexpected(sets.error());
+    const AsOwner ownerScope(homes);
+    std::vector<HomeLock> locks; // Declared after `ownerScope`, so the locks are released first.
+    const Result<QList<BackupSet>> backups = lockAndFindBackupsToRestore(homes, locks);
+    if (!backups)
+        return tl::unexpected(backups.error());
     RestoreOutcome outcome;
-    for (const BackupSet &set : *sets) {
-        const Result<QList<EditedFile>> found = editedFiles(set);
-        if (!found)
-            return tl::unexpected(found.error());
-        outcome.edited.append(*found);
+    for (const BackupSet &backup : *backups) {
+        const Result<QList<EditedFile>> editedFilesInHome = editedFiles(backup);
+        if (!editedFilesInHome)
+            return tl::unexpected(editedFilesInHome.error());
+        outcome.edited.append(*editedFilesInHome);
     }
-    if (!outcome.edited.isEmpty() && edited == EditedFiles::Refuse)
+    if (!outcome.edited.isEmpty() && editedFilePolicy == EditedFiles::Refuse)
         return outcome;
-    const Result<QList<RestoredHome>> restored = restoreSets(*sets);
-    if (!restored)
-        return tl::unexpected(restored.error());
-    return RestoreOutcome{{}, *restored};
+    const Result<QList<RestoredHome>> restoredHomes = restoreBackups(*backups);
+    if (!restoredHomes)
+        return tl::unexpected(restoredHomes.error());
+    return RestoreOutcome{{}, *restoredHomes};
 }
 
 Result<QStringList> removeRestoredBackups(const QStringList &homes)
 {
-    const AsOwner owner(homes);
-    QStringList removed;
+    const AsOwner ownerScope(homes);
+    QStringList removedBackupPaths;
     for (const QString &home : homes) {
         const Result<HomeLock> lock = HomeLock::take(home);
-        const Result<QList<BackupSet>> sets = backupSets(home);
-        if (!lock || !sets)
-            return tl::unexpected(lock ? sets.error() : lock.error());
-        for (const BackupSet &set : *sets) {
-            if (set.state != BackupState::Restored)
+        const Result<QList<BackupSet>> backups = listBackups(home);
+        if (!lock || !backups)
+            return tl::unexpected(lock ? backups.error() : lock.error());
+        for (const BackupSet &backup : *backups) {
+            if (backup.state != BackupState::Restored)
                 continue;
-            if (!QDir(set.folder()).removeRecursively())
-                return fail(Text::tr("cannot be removed"), set.folder());
-            removed.append(set.folder());
+            if (!QDir(backup.folder()).removeRecursively())
+                return fail(Text::tr("cannot be removed"), backup.folder());
+            removedBackupPaths.append(backup.folder());
         }
     }
-    return removed;
+    return removedBackupPaths;
 }
 
 Result<QStringList> recoverHomes(const QStringList &homes)
 {
-    const AsOwner owner(homes);
-    const Result<QStringList> interrupted = interruptedHomes(homes);
-    if (!interrupted)
-        return interrupted;
+    const AsOwner ownerScope(homes);
+    const Result<QStringList> interruptedHomePaths = interruptedHomes(homes);
+    if (!interruptedHomePaths)
+        return interruptedHomePaths;
     QStringList partlyDeployedHomes;
-    for (const QString &home : *interrupted) {
-        const Result<QList<BackupSet>> sets = backupSets(home);
-        if (!sets)
-            return tl::unexpected(sets.error());
-        for (const BackupSet &set : *sets) {
-            if (set.state != BackupState::Interrupted)
+    for (const QString &home : *interruptedHomePaths) {
+        const Result<QList<BackupSet>> backups = listBackups(home);
+        if (!backups)
+            return tl::unexpected(backups.error());
+        for (const BackupSet &backup : *backups) {
+            if (backup.state != BackupState::Interrupted)
                 continue;
-            if (!wasFullyDeployed(set))
+            if (!wasFullyDeployed(backup))
                 partlyDeployedHomes.append(home);
-            else if (const Result<> closeResult = closeSets({set}); !closeResult)
+            else if (const Result<> closeResult = markBackupsApplied({backup}); !closeResult)
                 return tl::unexpected(closeResult.error());
         }
     }
@@ -274,15 +292,16 @@ Result<QStringList> recoverHomes(const QStringList &homes)
 
 Result<QStringList> interruptedHomes(const QStringList &homes)
 {
-    QStringList interrupted;
+    QStringList interruptedHomePaths;
     for (const QString &home : homes) {
-        const Result<QList<BackupSet>> sets = backupSets(home);
-        if (!sets)
-            return tl::unexpected(sets.error());
-        if (std::ranges::find(*sets, BackupState::Interrupted, &BackupSet::state) != sets->cend())
-            interrupted.append(home);
+        const Result<QList<BackupSet>> backups = listBackups(home);
+        if (!backups)
+            return tl::unexpected(backups.error());
+        if (std::ranges::find(*backups, BackupState::Interrupted, &BackupSet::state) !=
+            backups->cend())
+            interruptedHomePaths.append(home);
     }
-    return interrupted;
+    return interruptedHomePaths;
 }
 
 } // namespace das

@@ -12,12 +12,13 @@ namespace das {
 
 namespace {
 
-constexpr int kFolderMode = 0755;
+constexpr int kNewFolderPermissions = 0755;
 
 /// A pending replacement or removal of one file in an installation folder.
-struct PendingMove {
+struct StagedFileMove {
     QString target; ///< The path of the file, with symbolic links resolved.
-    QString staged; ///< The temporary copy next to `target`. Empty if the file is to be removed.
+    /// The temporary copy next to `target`. Empty if the file is to be removed.
+    QString stagedCopyPath;
     std::optional<struct stat> statusWhenStaged; ///< Used to detect concurrent edits of `target`.
 };
 
@@ -35,83 +36,88 @@ tl::unexpected<Error> concurrentEditError(const QString &path)
 
 /// Copies the requested version of `file` next to its target and appends the move to `moves`. Does
 /// nothing if the target already has that content.
-Result<> stageFile(const BackupSet &set, const SavedFile &file, FileVersion version,
-                   QList<PendingMove> &moves)
+Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion version,
+                   QList<StagedFileMove> &moves)
 {
     const bool isDeploying = version == FileVersion::Written;
-    const QString &wantedHash = isDeploying ? file.after : file.before;
-    const Result<QString> target = resolveTargetPath(set.home, file.path);
+    const QString &desiredContentHash = isDeploying ? file.after : file.before;
+    const Result<QString> target = resolveTargetPath(backup.home, file.path);
     if (!target)
         return tl::unexpected(target.error());
     const Result<std::optional<struct stat>> statusWhenStaged = statusOf(*target);
     const Result<QString> currentHash = hashOfFile(*target);
     if (!statusWhenStaged || !currentHash)
         return tl::unexpected(statusWhenStaged ? currentHash.error() : statusWhenStaged.error());
-    if (*currentHash == wantedHash)
+    if (*currentHash == desiredContentHash)
         return {};
     if (*currentHash != (isDeploying ? file.before : file.after))
         return isDeploying ? concurrentEditError(*target) : Result<>();
-    PendingMove move{*target, {}, *statusWhenStaged};
-    if (!wantedHash.isEmpty()) {
-        const QString copy = isDeploying ? set.writtenCopyPath(file) : set.savedCopyPath(file);
-        move.staged = stagedPath(*target);
-        const Result<> folderResult = makeFolders(QFileInfo(*target).path(), set.home, kFolderMode);
+    StagedFileMove move{*target, {}, *statusWhenStaged};
+    if (!desiredContentHash.isEmpty()) {
+        const QString backupCopyPath =
+            isDeploying ? backup.newContentPath(file) : backup.oldContentPath(file);
+        move.stagedCopyPath = stagedPath(*target);
+        const Result<> folderResult =
+            makeFolders(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
         if (!folderResult)
             return folderResult;
-        if (const Result<> copyResult = copyFile(copy, move.staged); !copyResult)
+        if (const Result<> copyResult = copyFile(backupCopyPath, move.stagedCopyPath); !copyResult)
             return copyResult;
-        const Result<QString> hash = hashOfFile(move.staged);
-        if (!hash || *hash != wantedHash)
-            return hash ? fail(Text::tr("is damaged; nothing was changed"), copy)
-                        : tl::unexpected(hash.error());
+        const Result<QString> stagedCopyHash = hashOfFile(move.stagedCopyPath);
+        if (!stagedCopyHash || *stagedCopyHash != desiredContentHash)
+            return stagedCopyHash
+                       ? fail(Text::tr("is damaged; nothing was changed"), backupCopyPath)
+                       : tl::unexpected(stagedCopyHash.error());
     }
     moves.append(move);
     return {};
 }
 
 /// Fails if the target file was modified after the move was staged.
-Result<> checkUnmodified(const PendingMove &move)
+Result<> checkTargetUnmodified(const StagedFileMove &move)
 {
     const Result<std::optional<struct stat>> currentStatus = statusOf(move.target);
     if (!currentStatus)
         return tl::unexpected(currentStatus.error());
-    const auto isSame = [](const struct stat &left, const struct stat &right) {
+    const auto hasSameInodeSizeAndTime = [](const struct stat &left, const struct stat &right) {
         return left.st_ino == right.st_ino && left.st_size == right.st_size &&
                left.st_mtim.tv_sec == right.st_mtim.tv_sec &&
                left.st_mtim.tv_nsec == right.st_mtim.tv_nsec;
     };
     if (currentStatus->has_value() != move.statusWhenStaged.has_value() ||
-        (move.statusWhenStaged && !isSame(**currentStatus, *move.statusWhenStaged)))
+        (move.statusWhenStaged &&
+         !hasSameInodeSizeAndTime(**currentStatus, *move.statusWhenStaged)))
         return concurrentEditError(move.target);
     return {};
 }
 
-Result<> commitMove(const PendingMove &move)
+Result<> commitMove(const StagedFileMove &move)
 {
-    if (const Result<> editCheck = checkUnmodified(move); !editCheck)
-        return editCheck;
-    return move.staged.isEmpty() ? removeFile(move.target) : renameFile(move.staged, move.target);
+    if (const Result<> concurrentEditCheck = checkTargetUnmodified(move); !concurrentEditCheck)
+        return concurrentEditCheck;
+    return move.stagedCopyPath.isEmpty() ? removeFile(move.target)
+                                         : renameFile(move.stagedCopyPath, move.target);
 }
 
-Result<> removeStagedFiles(const QList<BackupSet> &sets)
+Result<> removeStagedFiles(const QList<BackupSet> &backups)
 {
-    for (const BackupSet &set : sets) {
-        for (const SavedFile &file : set.files) {
-            const Result<QString> target = resolveTargetPath(set.home, file.path);
+    for (const BackupSet &backup : backups) {
+        for (const SavedFile &file : backup.files) {
+            const Result<QString> target = resolveTargetPath(backup.home, file.path);
             if (!target)
                 return tl::unexpected(target.error());
-            if (const Result<> removed = removeFile(stagedPath(*target)); !removed)
-                return removed;
+            if (const Result<> removeResult = removeFile(stagedPath(*target)); !removeResult)
+                return removeResult;
         }
     }
     return {};
 }
 
 /// Removes the folders that the deployment created for new files and links, if they are empty.
-void removeFolders(const BackupSet &set)
+void removeCreatedFolders(const BackupSet &backup)
 {
-    for (auto folder = set.folders.crbegin(); folder != set.folders.crend(); ++folder)
-        QDir(set.home).rmdir(*folder);
+    for (auto folder = backup.folders.crbegin(); folder != backup.folders.crend(); ++folder)
+        QDir(backup.home).rmdir(*folder);
 }
 
 /// Returns whether `link` is a symbolic link to `home` or to a folder inside it.
@@ -124,13 +130,13 @@ bool isSymlinkInto(const QString &link, const QString &home)
 
 /// Creates or removes the symbolic links recorded in the backup, so that they match `version`. A
 /// link is left alone if it now points outside the installation folder or cannot be removed.
-Result<> switchSymlinks(const BackupSet &set, FileVersion version)
+Result<> setSymlinksToVersion(const BackupSet &backup, FileVersion version)
 {
-    for (const SavedLink &link : set.links) {
-        const bool shouldExist = link.isRemoval == (version == FileVersion::Saved);
-        if (shouldExist == isSymlinkInto(link.path, set.home))
+    for (const SavedLink &link : backup.links) {
+        const bool shouldLinkExist = link.isRemoval == (version == FileVersion::Saved);
+        if (shouldLinkExist == isSymlinkInto(link.path, backup.home))
             continue;
-        if (!shouldExist)
+        if (!shouldLinkExist)
             QFile::remove(link.path);
         else if (!QDir().mkpath(QFileInfo(link.path).path()) ||
                  !QFile::link(link.target, link.path))
@@ -142,40 +148,41 @@ Result<> switchSymlinks(const BackupSet &set, FileVersion version)
 
 } // namespace
 
-Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
+Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version)
 {
     // Flush the backups to disk first, so that after a crash their file lists can be used to find
     // and remove leftover temporary files.
     if (const Result<> cleanupResult =
-            syncSets(sets).and_then([&sets] { return removeStagedFiles(sets); });
+            flushBackupsToDisk(backups).and_then([&backups] { return removeStagedFiles(backups); });
         !cleanupResult)
         return cleanupResult;
-    QList<PendingMove> moves;
-    QStringList folders;
-    for (const BackupSet &set : sets) {
-        // Always flush the installation folder itself, because a restore may delete its subfolders.
-        folders.append(set.home);
-        for (const SavedFile &file : set.files) {
-            if (const Result<> staged = stageFile(set, file, version, moves); !staged)
-                return staged;
+    QList<StagedFileMove> moves;
+    QStringList foldersToFlush;
+    for (const BackupSet &backup : backups) {
+        // Flush through the installation folder too. Its subfolders are not enough, because a
+        // restore may delete them before the final flush.
+        foldersToFlush.append(backup.home);
+        for (const SavedFile &file : backup.files) {
+            if (const Result<> stageResult = stageFile(backup, file, version, moves); !stageResult)
+                return stageResult;
         }
     }
-    for (const PendingMove &move : std::as_const(moves))
-        folders.append(QFileInfo(move.target).path());
-    folders.removeDuplicates();
-    if (const Result<> syncResult = syncFileSystems(folders); !syncResult)
+    for (const StagedFileMove &move : std::as_const(moves))
+        foldersToFlush.append(QFileInfo(move.target).path());
+    foldersToFlush.removeDuplicates();
+    if (const Result<> syncResult = syncFileSystems(foldersToFlush); !syncResult)
         return syncResult;
-    for (const PendingMove &move : std::as_const(moves)) {
+    for (const StagedFileMove &move : std::as_const(moves)) {
         if (const Result<> moveResult = commitMove(move); !moveResult)
             return moveResult;
     }
-    for (const BackupSet &set : sets) {
-        if (const Result<> linkResult = switchSymlinks(set, version); !linkResult)
+    for (const BackupSet &backup : backups) {
+        if (const Result<> linkResult = setSymlinksToVersion(backup, version); !linkResult)
             return linkResult;
         if (version == FileVersion::Saved)
-            removeFolders(set);
+            removeCreatedFolders(backup);
     }
-    return syncFileSystems(folders);
+    return syncFileSystems(foldersToFlush);
 }
 
 Result<QString> resolveTargetPath(const QString &home, const QString &path)

@@ -14,7 +14,7 @@ enum class FileVersion : quint8 { Saved, Written };
 /// All files are staged, verified by SHA-256 and flushed to disk before the first one is renamed.
 /// After a failure, some may be in place; switching to the other version reverts them. A file that
 /// matches neither version is an error for FileVersion::Written and is skipped for Saved.
-Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version);
+Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version);
 
 /// Returns the full path of `path` in `home`, with symbolic links resolved if its folder exists.
 /// Fails if they cannot be resolved.

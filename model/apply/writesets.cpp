@@ -27,10 +27,10 @@ Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
-        const Result<QStringList> interrupted = interruptedHomes({home});
-        if (!interrupted)
-            return tl::unexpected(interrupted.error());
-        if (!interrupted->isEmpty())
+        const Result<QStringList> interruptedHomePaths = interruptedHomes({home});
+        if (!interruptedHomePaths)
+            return tl::unexpected(interruptedHomePaths.error());
+        if (!interruptedHomePaths->isEmpty())
             return fail(
                 Text::tr("an earlier deployment was interrupted; run das-setup restore first"),
                 home);
@@ -47,35 +47,36 @@ QByteArray deploymentJson(const QStringList &homes)
 }
 
 /// Returns the folders that must be created for new files, as relative paths with parents first.
-QStringList missingFolders(const BackupSet &set)
+QStringList foldersToCreate(const BackupSet &backup)
 {
-    QSet<QString> missing;
-    for (const SavedFile &file : set.files) {
+    QSet<QString> absentFolderPaths;
+    for (const SavedFile &file : backup.files) {
         for (QString folder = QFileInfo(file.path).path();
-             !QFileInfo(set.home + u'/' + folder).isDir(); folder = QFileInfo(folder).path())
-            missing.insert(folder);
+             !QFileInfo(backup.home + u'/' + folder).isDir(); folder = QFileInfo(folder).path())
+            absentFolderPaths.insert(folder);
     }
-    QStringList folders(missing.cbegin(), missing.cend());
+    QStringList folders(absentFolderPaths.cbegin(), absentFolderPaths.cend());
     folders.sort();
     return folders;
 }
 
-Result<> createBackup(BackupSet &set, qsizetype index, const QList<MetadataFile> &metadata,
-                      const BackupFiller &fill)
+Result<> createBackup(BackupSet &backup, qsizetype homeIndex, const QList<MetadataFile> &metadata,
+                      const BackupFiller &fillBackup)
 {
-    QDir(set.folder()).removeRecursively(); // Remove the leftovers of a killed deployment.
-    const Result<> createResult = makeFolders(set.folder(), set.home, kPrivateFolderMode);
-    if (const Result<> fillResult = createResult ? fill(set, index) : createResult; !fillResult)
+    QDir(backup.folder()).removeRecursively(); // Remove the leftovers of a killed deployment.
+    const Result<> createResult = makeFolders(backup.folder(), backup.home, kPrivateFolderMode);
+    if (const Result<> fillResult = createResult ? fillBackup(backup, homeIndex) : createResult;
+        !fillResult)
         return fillResult;
-    set.folders = missingFolders(set);
-    const Result<QByteArray> list = savedFilesList(set.files);
-    if (!list)
-        return tl::unexpected(list.error());
+    backup.folders = foldersToCreate(backup);
+    const Result<QByteArray> fileListContent = formatSavedFilesList(backup.files);
+    if (!fileListContent)
+        return tl::unexpected(fileListContent.error());
     for (const auto &[name, bytes] :
-         metadata + QList<MetadataFile>{{u"folders"_s, set.folders.join(u'\n').toUtf8()},
+         metadata + QList<MetadataFile>{{u"folders"_s, backup.folders.join(u'\n').toUtf8()},
                                         {u"open"_s, {}},
-                                        {u"list"_s, *list}}) {
-        if (const Result<> writeResult = writeMetadataFile(set, name, bytes); !writeResult)
+                                        {u"list"_s, *fileListContent}}) {
+        if (const Result<> writeResult = writeMetadataFile(backup, name, bytes); !writeResult)
             return writeResult;
     }
     return {};
@@ -83,68 +84,74 @@ Result<> createBackup(BackupSet &set, qsizetype index, const QList<MetadataFile>
 
 /// Creates the backups and deploys their files. The folders must be locked. After a failure, some
 /// files may already be replaced.
-Result<> backUpAndDeploy(QList<BackupSet> &sets, const QStringList &homes,
-                         const QList<MetadataFile> &metadata, const BackupFiller &fill)
+Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
+                         const QList<MetadataFile> &metadata, const BackupFiller &fillBackup)
 {
-    for (qsizetype i = 0; i < sets.size(); ++i) {
-        if (const Result<> createResult = createBackup(sets[i], i, metadata, fill); !createResult)
+    for (qsizetype i = 0; i < backups.size(); ++i) {
+        if (const Result<> createResult = createBackup(backups[i], i, metadata, fillBackup);
+            !createResult)
             return createResult;
     }
-    if (const Result<> syncResult = syncSets(sets); !syncResult)
+    if (const Result<> syncResult = flushBackupsToDisk(backups); !syncResult)
         return syncResult;
-    const QString name = newBackupName(homes);
-    for (BackupSet &set : sets) {
-        if (const Result<> renameResult = renameSet(set, name); !renameResult)
+    const QString backupName = newBackupName(homes);
+    for (BackupSet &backup : backups) {
+        if (const Result<> renameResult = renameBackup(backup, backupName); !renameResult)
             return renameResult;
     }
     // Mark the backups as applied only after all files are in place. Crash recovery takes one
     // applied backup as proof that the whole deployment finished.
-    return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
+    return installFileVersion(backups, FileVersion::Written).and_then([&backups] {
+        return markBackupsApplied(backups);
+    });
 }
 
 /// Restores the files after a failed deployment. Returns `error`, extended if restoring fails too.
-Error rollBackDeployment(QList<BackupSet> &sets, Error error)
+Error rollBackDeployment(QList<BackupSet> &backups, Error error)
 {
-    if (const Result<> restoreResult = switchFiles(sets, FileVersion::Saved); !restoreResult) {
+    if (const Result<> restoreResult = installFileVersion(backups, FileVersion::Saved);
+        !restoreResult) {
         error.message +=
             Text::tr(
                 "; not all files were restored (%1): fix the cause, then run das-setup restore")
                 .arg(restoreResult.error().text());
         return error;
     }
-    for (BackupSet &set : sets) {
-        // Clear the backup's name, so that releasing the lock deletes the backup. A failure is
-        // harmless: the files are already restored, and `das-setup restore` cleans up the backup.
-        if (!set.name.isEmpty())
-            std::ignore = renameSet(set, {});
+    for (BackupSet &backup : backups) {
+        // Make the backup unnamed again, because releasing the lock deletes an unnamed backup.
+        // If the rename fails, `das-setup restore` cleans up the backup later.
+        if (!backup.name.isEmpty())
+            std::ignore = renameBackup(backup, {});
     }
     return error;
 }
 
 } // namespace
 
-Result<QList<BackupSet>> writeSets(const QStringList &homes, const QList<MetadataFile> &metadata,
-                                   const BackupFiller &fill)
+Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
+                                           const QList<MetadataFile> &metadata,
+                                           const BackupFiller &fillBackup)
 {
     const Result<std::vector<HomeLock>> locks = lockAllHomes(homes);
     if (!locks)
         return tl::unexpected(locks.error());
-    QList<BackupSet> sets(homes.size());
-    for (qsizetype i = 0; i < sets.size(); ++i)
-        sets[i].home = homes[i];
+    QList<BackupSet> backups(homes.size());
+    for (qsizetype i = 0; i < backups.size(); ++i)
+        backups[i].home = homes[i];
     if (const Result<> writeResult = backUpAndDeploy(
-            sets, homes, QList<MetadataFile>{{u"run.json"_s, deploymentJson(homes)}} + metadata,
-            fill);
+            backups, homes, QList<MetadataFile>{{u"run.json"_s, deploymentJson(homes)}} + metadata,
+            fillBackup);
         !writeResult)
-        return tl::unexpected(rollBackDeployment(sets, writeResult.error()));
-    return sets;
+        return tl::unexpected(rollBackDeployment(backups, writeResult.error()));
+    return backups;
 }
 
-Result<> makeCopyFolders(const BackupSet &set, const SavedFile &file)
+Result<> createBackupCopyFolders(const BackupSet &backup, const SavedFile &file)
 {
-    for (const QString &copy : {set.savedCopyPath(file), set.writtenCopyPath(file)}) {
+    for (const QString &backupCopyPath :
+         {backup.oldContentPath(file), backup.newContentPath(file)}) {
         const Result<> createResult =
-            makeFolders(QFileInfo(copy).path(), set.home, kPrivateFolderMode);
+            makeFolders(QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
         if (!createResult)
             return createResult;
     }

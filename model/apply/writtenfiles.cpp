@@ -24,36 +24,38 @@ struct FileRevision {
 /// deployments that changed the file, oldest first.
 Result<WrittenFile> readWrittenFile(const QList<FileRevision> &revisions)
 {
-    const auto &[firstSet, firstChange] = revisions.first();
-    const auto &[lastSet, lastChange] = revisions.last();
+    const auto &[oldestBackup, oldestRecord] = revisions.first();
+    const auto &[newestBackup, newestRecord] = revisions.last();
     WrittenFile file;
-    file.path = lastChange.path;
-    file.isNew = firstChange.before.isEmpty();
-    const QString currentPath = lastSet->home + u'/' + lastChange.path;
-    const Result<QString> hash = hashOfFile(currentPath);
-    if (!hash)
-        return tl::unexpected(hash.error());
-    file.exists = !hash->isEmpty();
-    file.isEdited = std::ranges::none_of(
-        revisions, [&hash](const FileRevision &revision) { return revision.file.after == *hash; });
-    const QString written =
-        *hash == lastChange.after ? currentPath : lastSet->writtenCopyPath(lastChange);
-    const auto read = [](const QString &path, QByteArray &bytes) -> Result<> {
-        const Result<QByteArray> found = readRegularFile(path);
-        bytes = found.value_or(QByteArray());
-        return found ? Result<>() : tl::unexpected(found.error());
+    file.path = newestRecord.path;
+    file.isNew = oldestRecord.before.isEmpty();
+    const QString currentPath = newestBackup->home + u'/' + newestRecord.path;
+    const Result<QString> currentHash = hashOfFile(currentPath);
+    if (!currentHash)
+        return tl::unexpected(currentHash.error());
+    file.exists = !currentHash->isEmpty();
+    file.isEdited = std::ranges::none_of(revisions, [&currentHash](const FileRevision &revision) {
+        return revision.file.after == *currentHash;
+    });
+    const QString deployedContentPath = *currentHash == newestRecord.after
+                                            ? currentPath
+                                            : newestBackup->newContentPath(newestRecord);
+    const auto readFileInto = [](const QString &path, QByteArray &bytes) -> Result<> {
+        const Result<QByteArray> fileContent = readRegularFile(path);
+        bytes = fileContent.value_or(QByteArray());
+        return fileContent ? Result<>() : tl::unexpected(fileContent.error());
     };
     Result<> readResult;
     if (!file.isNew) {
         const Result<std::optional<struct stat>> status =
-            statusOf(firstSet->savedCopyPath(firstChange));
-        file.stockMode = status && *status ? int((*status)->st_mode & 07777U) : 0644;
-        readResult = read(firstSet->savedCopyPath(firstChange), file.stock);
+            statusOf(oldestBackup->oldContentPath(oldestRecord));
+        file.originalPermissions = status && *status ? int((*status)->st_mode & 07777U) : 0644;
+        readResult = readFileInto(oldestBackup->oldContentPath(oldestRecord), file.stock);
     }
     if (readResult && file.exists)
-        readResult = read(currentPath, file.current);
-    if (readResult && !lastChange.after.isEmpty())
-        readResult = read(written, file.written);
+        readResult = readFileInto(currentPath, file.current);
+    if (readResult && !newestRecord.after.isEmpty())
+        readResult = readFileInto(deployedContentPath, file.written);
     return readResult ? Result<WrittenFile>(file) : tl::unexpected(readResult.error());
 }
 
@@ -61,21 +63,21 @@ Result<WrittenFile> readWrittenFile(const QList<FileRevision> &revisions)
 
 Result<QList<WrittenFile>> writtenFiles(const QString &home)
 {
-    const AsOwner owner({home});
-    const Result<QList<BackupSet>> sets = backupSets(home);
-    if (!sets)
-        return tl::unexpected(sets.error());
+    const AsOwner ownerScope({home});
+    const Result<QList<BackupSet>> backups = listBackups(home);
+    if (!backups)
+        return tl::unexpected(backups.error());
     QMap<QString, QList<FileRevision>> revisionsByPath;
-    for (const BackupSet &set : *sets) {
-        if (set.state != BackupState::Applied)
+    for (const BackupSet &backup : *backups) {
+        if (backup.state != BackupState::Applied)
             continue;
-        for (const SavedFile &file : set.files) {
+        for (const SavedFile &file : backup.files) {
             QList<FileRevision> &revisions = revisionsByPath[file.path];
             // If the file was edited by hand between two deployments, treat the edited content as
             // the original and forget the earlier deployments.
             if (!revisions.isEmpty() && revisions.last().file.after != file.before)
                 revisions.clear();
-            revisions.append({&set, file});
+            revisions.append({&backup, file});
         }
     }
     QList<WrittenFile> files;

@@ -16,7 +16,7 @@ struct WrittenFile {
     /// between two deployments, the edited content. Empty if the file did not exist.
     QByteArray stock;
     /// The Unix permission bits of the original file.
-    int stockMode = 0644;
+    int originalPermissions = 0644;
     /// The content from the newest applied deployment. Empty if that deployment removed the file.
     QByteArray written;
     /// The current content. Empty if the file does not exist.

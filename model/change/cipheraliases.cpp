@@ -21,7 +21,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxAliases = 500;
+constexpr qsizetype kMaxVaultAliasCount = 500;
 const QString kUserStorePropertyXPath = u"//UserManager/Realm/UserStoreManager/Property"_s;
 
 /// One entry of cipher-tool.properties, which maps a Secure Vault alias to a place in an XML file.
@@ -49,11 +49,11 @@ contentsAfterChanges(const PackSource &pack, const NodeChanges &changes, const Q
 
 /// The entries of a properties file. If a key is duplicated, only its last entry is kept.
 struct PropertiesFile {
-    QList<Property> list;
+    QList<Property> properties;
     QSet<QString> keys;
     SourceText source;
 
-    int lineOf(const Property &entry) const { return source.lineAt(entry.begin); }
+    int lineOf(const Property &property) const { return source.lineAt(property.begin); }
 };
 
 Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const NodeChanges &changes,
@@ -66,36 +66,36 @@ Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const NodeChan
                                                bytes->value_or(QByteArray()), pack.describe(path));
     if (!source)
         return tl::unexpected(source.error());
-    PropertiesFile entries;
+    PropertiesFile propertiesFile;
     QList<Property> allProperties = propertiesOf(*source);
     std::ranges::reverse(allProperties);
-    for (const Property &entry : std::as_const(allProperties)) {
-        if (entries.keys.contains(entry.key))
+    for (const Property &property : std::as_const(allProperties)) {
+        if (propertiesFile.keys.contains(property.key))
             continue;
-        entries.keys.insert(entry.key);
-        entries.list.prepend(entry);
+        propertiesFile.keys.insert(property.key);
+        propertiesFile.properties.prepend(property);
     }
-    entries.source = std::move(*source);
-    return entries;
+    propertiesFile.source = std::move(*source);
+    return propertiesFile;
 }
 
 /// Parses a value of the form "FILE//XPATH,false" or "FILE//XPATH[@ATTRIBUTE],true" in the same way
 /// as ciphertool.sh (facts: vault, ciphertool.sh). Fails on any other form.
-Result<CipherAlias> parseCipherAlias(const Property &entry, const PropertiesFile &entries)
+Result<CipherAlias> parseCipherAlias(const Property &property, const PropertiesFile &propertiesFile)
 {
-    const qsizetype xpathBegin = entry.value.indexOf("//"_L1);
-    const qsizetype comma = entry.value.indexOf(u',', std::max(xpathBegin, qsizetype(0)));
-    if (xpathBegin <= 0 || comma < 0)
+    const qsizetype xpathBegin = property.value.indexOf("//"_L1);
+    const qsizetype commaIndex = property.value.indexOf(u',', std::max(xpathBegin, qsizetype(0)));
+    if (xpathBegin <= 0 || commaIndex < 0)
         return fail(Text::tr("%1 must have the form FILE//XPATH,false; correct or remove the line")
-                        .arg(entry.key),
-                    entries.source.file(), entries.lineOf(entry));
-    QString file = entry.value.first(xpathBegin);
+                        .arg(property.key),
+                    propertiesFile.source.file(), propertiesFile.lineOf(property));
+    QString file = property.value.first(xpathBegin);
     if (file.startsWith(u'/'))
         file.remove(0, 1);
-    const QString xpath = entry.value.sliced(xpathBegin, comma - xpathBegin);
+    const QString xpath = property.value.sliced(xpathBegin, commaIndex - xpathBegin);
     const bool targetsAttribute =
-        xpath.endsWith(u']') && entry.value.sliced(comma + 1).trimmed() == "true"_L1;
-    return CipherAlias{entry.key, entries.lineOf(entry), file, xpath,
+        xpath.endsWith(u']') && property.value.sliced(commaIndex + 1).trimmed() == "true"_L1;
+    return CipherAlias{property.key, propertiesFile.lineOf(property), file, xpath,
                        targetsAttribute ? xpath.section(u"[@"_s, -1).chopped(1) : QString()};
 }
 
@@ -105,7 +105,7 @@ public:
     XmlDocumentCache(const PackSource &pack, const NodeChanges &changes, QString folder)
         : m_pack(pack),
           m_changes(changes),
-          m_folder(std::move(folder))
+          m_serverFolder(std::move(folder))
     {
     }
 
@@ -113,9 +113,10 @@ public:
     /// to the document. Fails if the file cannot be read or decoded.
     Result<pugi::xml_document *> load(const QString &file)
     {
-        const QString path = m_folder.isEmpty() ? file : m_folder + u'/' + file;
-        if (const auto cached = m_documents.constFind(path); cached != m_documents.cend())
-            return cached->get();
+        const QString path = m_serverFolder.isEmpty() ? file : m_serverFolder + u'/' + file;
+        if (const auto cachedDocument = m_documentCacheByPath.constFind(path);
+            cachedDocument != m_documentCacheByPath.cend())
+            return cachedDocument->get();
         std::shared_ptr<pugi::xml_document> document;
         if (isSafeRelativePath(path)) {
             const Result<std::optional<QByteArray>> bytes =
@@ -133,27 +134,27 @@ public:
                                       pugi::parse_default, pugi::encoding_utf8);
             }
         }
-        return m_documents.insert(path, document)->get();
+        return m_documentCacheByPath.insert(path, document)->get();
     }
 
     /// Returns the file's contents, including modifications, or an empty array if it is missing.
     QByteArray bytes(const QString &path) const
     {
-        const auto cached = m_documents.constFind(path);
-        if (cached == m_documents.cend() || *cached == nullptr)
+        const auto cachedDocument = m_documentCacheByPath.constFind(path);
+        if (cachedDocument == m_documentCacheByPath.cend() || *cachedDocument == nullptr)
             return contentsAfterChanges(m_pack, m_changes, path)
                 .value_or(std::nullopt)
                 .value_or(QByteArray());
-        std::ostringstream text;
-        (*cached)->save(text, "", pugi::format_raw, pugi::encoding_utf8);
-        return QByteArray::fromStdString(text.str());
+        std::ostringstream xmlStream;
+        (*cachedDocument)->save(xmlStream, "", pugi::format_raw, pugi::encoding_utf8);
+        return QByteArray::fromStdString(xmlStream.str());
     }
 
 private:
     const PackSource &m_pack;
     const NodeChanges &m_changes;
-    QString m_folder;
-    QHash<QString, std::shared_ptr<pugi::xml_document>> m_documents;
+    QString m_serverFolder;
+    QHash<QString, std::shared_ptr<pugi::xml_document>> m_documentCacheByPath;
 };
 
 /// Returns true if the XPath only descends through child elements, as in "//Server/Security". Other
@@ -174,7 +175,7 @@ pugi::xpath_node_set selectNodes(const pugi::xml_document &document, const QStri
     }
 }
 
-bool hasAlias(const pugi::xml_node &element)
+bool hasSecretAlias(const pugi::xml_node &element)
 {
     return std::ranges::any_of(element.attributes(), [](const pugi::xml_attribute &attribute) {
         return QByteArrayView(attribute.name()).endsWith(":secretAlias");
@@ -184,16 +185,18 @@ bool hasAlias(const pugi::xml_node &element)
 /// Replaces each matched password in the XML document with the placeholder text that ciphertool.sh
 /// writes, and returns the distinct old passwords. Skips passwords that are already in Secure
 /// Vault.
-QStringList takePasswords(const pugi::xpath_node_set &matches, const QString &attribute)
+QStringList replacePasswordsWithPlaceholder(const pugi::xpath_node_set &matches,
+                                            const QString &attribute)
 {
     QStringList passwords;
     for (const pugi::xpath_node &match : matches) {
         const pugi::xml_node element = match.node();
         pugi::xml_attribute passwordAttribute = element.attribute(attribute.toUtf8().constData());
-        const QString text = QString::fromUtf8(attribute.isEmpty() ? element.text().get()
-                                                                   : passwordAttribute.value());
-        if (!passwords.contains(text) && (text != kVaultPasswordPlaceholder || !hasAlias(element)))
-            passwords.append(text);
+        const QString currentPassword = QString::fromUtf8(
+            attribute.isEmpty() ? element.text().get() : passwordAttribute.value());
+        if (!passwords.contains(currentPassword) &&
+            (currentPassword != kVaultPasswordPlaceholder || !hasSecretAlias(element)))
+            passwords.append(currentPassword);
         if (attribute.isEmpty())
             element.text().set(kVaultPasswordPlaceholder.toUtf8().constData());
         else
@@ -226,7 +229,7 @@ Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString
                              "Otherwise ciphertool.sh fails")
                         .arg(alias.name, alias.file),
                     cipherToolPath, alias.line);
-    const QStringList passwords = takePasswords(matches, alias.attribute);
+    const QStringList passwords = replacePasswordsWithPlaceholder(matches, alias.attribute);
     if (passwords.size() > 1)
         return fail(Text::tr("the XPath of %1 matches different passwords in %2; use a separate "
                              "alias and path for each")
@@ -236,21 +239,22 @@ Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString
 }
 
 /// Fails unless cipher-tool.properties and cipher-text.properties contain the same aliases.
-Result<> checkAliasesMatch(const PropertiesFile &cipherTool, const PropertiesFile &cipherText)
+Result<> checkAliasesMatch(const PropertiesFile &cipherToolFile,
+                           const PropertiesFile &cipherTextFile)
 {
-    for (const Property &entry : cipherTool.list) {
-        if (!cipherText.keys.contains(entry.key))
+    for (const Property &property : cipherToolFile.properties) {
+        if (!cipherTextFile.keys.contains(property.key))
             return fail(Text::tr("%1 is missing from cipher-text.properties; add it, or remove the "
                                  "alias. Otherwise the alias becomes the password")
-                            .arg(entry.key),
-                        cipherTool.source.file(), cipherTool.lineOf(entry));
+                            .arg(property.key),
+                        cipherToolFile.source.file(), cipherToolFile.lineOf(property));
     }
-    for (const Property &entry : cipherText.list) {
-        if (!cipherTool.keys.contains(entry.key))
+    for (const Property &property : cipherTextFile.properties) {
+        if (!cipherToolFile.keys.contains(property.key))
             return fail(Text::tr("%1 is missing from cipher-tool.properties; add it, or remove the "
                                  "password. Otherwise ciphertool.sh fails")
-                            .arg(entry.key),
-                        cipherText.source.file(), cipherText.lineOf(entry));
+                            .arg(property.key),
+                        cipherTextFile.source.file(), cipherTextFile.lineOf(property));
     }
     return {};
 }
@@ -258,22 +262,22 @@ Result<> checkAliasesMatch(const PropertiesFile &cipherTool, const PropertiesFil
 /// Returns the edits that copy each aliased password into cipher-text.properties. ciphertool.sh
 /// reads passwords only from that file and ignores the values in the XML files
 /// (facts: vault, ciphertool.sh).
-Result<QList<EditOp>> passwordsToStore(const PropertiesFile &cipherTool,
-                                       const PropertiesFile &cipherText,
-                                       XmlDocumentCache &documents)
+Result<QList<EditOp>> planPasswordStorageEdits(const PropertiesFile &cipherToolFile,
+                                               const PropertiesFile &cipherTextFile,
+                                               XmlDocumentCache &documents)
 {
-    QList<EditOp> ops;
-    for (const Property &entry : cipherTool.list) {
-        const Result<CipherAlias> alias = parseCipherAlias(entry, cipherTool);
+    QList<EditOp> editOps;
+    for (const Property &property : cipherToolFile.properties) {
+        const Result<CipherAlias> alias = parseCipherAlias(property, cipherToolFile);
         if (!alias)
             return tl::unexpected(alias.error());
         const Result<QStringList> passwords =
-            extractAliasPassword(*alias, cipherTool.source.file(), documents);
+            extractAliasPassword(*alias, cipherToolFile.source.file(), documents);
         if (!passwords)
             return tl::unexpected(passwords.error());
-        if (passwords->isEmpty() || isEncrypted(cipherText.source, alias->name))
+        if (passwords->isEmpty() || isEncrypted(cipherTextFile.source, alias->name))
             continue;
-        EditOp &op = ops.emplaceBack();
+        EditOp &op = editOps.emplaceBack();
         op.id = u"vault.text.found"_s;
         op.verb = EditVerb::Uncomment;
         op.location = alias->name;
@@ -281,14 +285,14 @@ Result<QList<EditOp>> passwordsToStore(const PropertiesFile &cipherTool,
         op.secret = true;
         op.reason = u"The password, until ciphertool.sh has encrypted it"_s;
     }
-    return ops;
+    return editOps;
 }
 
 /// Returns the edits that add an alias to cipher-tool.properties for each password of the user
 /// store that has none yet (facts: vault, aliases).
-Result<QList<EditOp>> userStoreAliases(const ProductProfile &profile,
-                                       const PropertiesFile &cipherTool,
-                                       XmlDocumentCache &documents)
+Result<QList<EditOp>> planUserStoreAliasEdits(const ProductProfile &profile,
+                                              const PropertiesFile &cipherToolFile,
+                                              XmlDocumentCache &documents)
 {
     const QString folder = profile.analyticsFolder();
     const QString file =
@@ -296,22 +300,22 @@ Result<QList<EditOp>> userStoreAliases(const ProductProfile &profile,
     const Result<pugi::xml_document *> document = documents.load(file);
     if (!document)
         return tl::unexpected(document.error());
-    QList<EditOp> ops;
+    QList<EditOp> editOps;
     for (const pugi::xpath_node &match :
          *document == nullptr ? pugi::xpath_node_set()
                               : selectNodes(**document, kUserStorePropertyXPath + u"[@name]"_s)) {
         const QString name = QString::fromUtf8(match.node().attribute("name").value());
         const QString alias = u"UserStoreManager.Property."_s + name;
-        if (!isSecretName(name) || cipherTool.keys.contains(alias))
+        if (!isSecretName(name) || cipherToolFile.keys.contains(alias))
             continue;
-        EditOp &op = ops.emplaceBack();
+        EditOp &op = editOps.emplaceBack();
         op.id = u"vault.tool.userStore"_s;
         op.verb = EditVerb::Uncomment;
         op.location = alias;
         op.value = u"%1%2[@name='%3'],false"_s.arg(file, kUserStorePropertyXPath, name);
         op.reason = u"Where ciphertool.sh finds the alias"_s;
     }
-    return ops;
+    return editOps;
 }
 
 /// Adds a note that lists the secrets that ciphertool.sh will not encrypt, such as
@@ -326,36 +330,37 @@ void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pac
         for (const QString &name : pack.fileNames(folder))
             paths.append(folder + u'/' + name);
     paths.removeDuplicates();
-    QStringList plainSecrets;
+    QStringList unencryptedSecretLabels;
     for (const QString &path : std::as_const(paths)) {
         for (const QString &name : path.endsWith("/cipher-text.properties"_L1)
                                        ? QStringList()
                                        : secretNamesIn(documents.bytes(path)))
-            plainSecrets.append(path.section(u'/', -1) + u": "_s + name);
+            unencryptedSecretLabels.append(path.section(u'/', -1) + u": "_s + name);
     }
-    if (!plainSecrets.isEmpty())
+    if (!unencryptedSecretLabels.isEmpty())
         changes.notes.append(
             Text::tr("These secrets are not in Secure Vault and stay plain text: %1")
-                .arg(plainSecrets.join(u", "_s)));
+                .arg(unencryptedSecretLabels.join(u", "_s)));
 }
 
 /// Applies additional edits to a properties file and merges the result into `changes`.
-Result<> addPropertyEdits(DocumentKind kind, const QString &path, const PropertiesFile &entries,
-                          const QList<EditOp> &ops, const PackSource &pack, NodeChanges &changes)
+Result<> addPropertyEdits(DocumentKind kind, const QString &path,
+                          const PropertiesFile &propertiesFile, const QList<EditOp> &editOps,
+                          const PackSource &pack, NodeChanges &changes)
 {
-    const Result<EditedBytes> editResult = FileEditing(kind, entries.source).apply(ops);
+    const Result<EditedBytes> editResult = FileEditing(kind, propertiesFile.source).apply(editOps);
     if (!editResult)
         return tl::unexpected(editResult.error());
     if (editResult->changes.isEmpty())
         return {};
     auto file = std::ranges::find(changes.files, path, &FileChange::path);
     if (file == changes.files.end()) {
-        const Result<std::optional<PackFile>> stock = pack.read(path);
-        if (!stock)
-            return tl::unexpected(stock.error());
-        const PackFile original = stock->value_or(PackFile());
+        const Result<std::optional<PackFile>> originalFile = pack.read(path);
+        if (!originalFile)
+            return tl::unexpected(originalFile.error());
+        const PackFile original = originalFile->value_or(PackFile());
         file = changes.files.insert(
-            file, {path, original.bytes, {}, original.mode & 0600, !*stock, false, {}});
+            file, {path, original.bytes, {}, original.mode & 0600, !*originalFile, false, {}});
     }
     file->after = editResult->bytes;
     file->changes.append(editResult->changes);
@@ -365,7 +370,8 @@ Result<> addPropertyEdits(DocumentKind kind, const QString &path, const Properti
 
 } // namespace
 
-void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
+void addPlainTextSecretsNote(const ProductProfile &profile, const PackSource &pack,
+                             NodeChanges &changes)
 {
     noteUnencryptedSecrets(profile, pack,
                            XmlDocumentCache(pack, changes, profile.analyticsFolder()), changes);
@@ -378,39 +384,39 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
     const QString cipherToolPath = securityFolder + u"cipher-tool.properties"_s;
     const QString cipherTextPath = securityFolder + u"cipher-text.properties"_s;
     XmlDocumentCache documents(pack, changes, profile.analyticsFolder());
-    const auto addAliases = [&](const PropertiesFile &cipherTool) {
-        return userStoreAliases(profile, cipherTool, documents)
-            .and_then([&](const QList<EditOp> &ops) {
-                return addPropertyEdits(DocumentKind::Properties, cipherToolPath, cipherTool, ops,
-                                        pack, changes);
+    const auto addUserStoreAliases = [&](const PropertiesFile &cipherToolFile) {
+        return planUserStoreAliasEdits(profile, cipherToolFile, documents)
+            .and_then([&](const QList<EditOp> &editOps) {
+                return addPropertyEdits(DocumentKind::Properties, cipherToolPath, cipherToolFile,
+                                        editOps, pack, changes);
             });
     };
     if (const Result<> aliasResult =
-            readPropertiesFile(pack, changes, cipherToolPath).and_then(addAliases);
+            readPropertiesFile(pack, changes, cipherToolPath).and_then(addUserStoreAliases);
         !aliasResult)
         return aliasResult;
-    const Result<PropertiesFile> cipherTool = readPropertiesFile(pack, changes, cipherToolPath);
-    if (!cipherTool)
-        return tl::unexpected(cipherTool.error());
-    if (cipherTool->list.size() > kMaxAliases)
-        return fail(
-            Text::tr("contains more than %1 aliases, which is not supported").arg(kMaxAliases),
-            cipherTool->source.file());
-    const Result<PropertiesFile> cipherText = readPropertiesFile(pack, changes, cipherTextPath);
-    if (!cipherText)
-        return tl::unexpected(cipherText.error());
+    const Result<PropertiesFile> cipherToolFile = readPropertiesFile(pack, changes, cipherToolPath);
+    if (!cipherToolFile)
+        return tl::unexpected(cipherToolFile.error());
+    if (cipherToolFile->properties.size() > kMaxVaultAliasCount)
+        return fail(Text::tr("contains more than %1 aliases, which is not supported")
+                        .arg(kMaxVaultAliasCount),
+                    cipherToolFile->source.file());
+    const Result<PropertiesFile> cipherTextFile = readPropertiesFile(pack, changes, cipherTextPath);
+    if (!cipherTextFile)
+        return tl::unexpected(cipherTextFile.error());
     const Result<> storeResult =
-        passwordsToStore(*cipherTool, *cipherText, documents)
-            .and_then([&](const QList<EditOp> &ops) {
-                return addPropertyEdits(DocumentKind::CipherText, cipherTextPath, *cipherText, ops,
-                                        pack, changes);
+        planPasswordStorageEdits(*cipherToolFile, *cipherTextFile, documents)
+            .and_then([&](const QList<EditOp> &editOps) {
+                return addPropertyEdits(DocumentKind::CipherText, cipherTextPath, *cipherTextFile,
+                                        editOps, pack, changes);
             });
     if (!storeResult)
         return storeResult;
     noteUnencryptedSecrets(profile, pack, documents, changes);
     return readPropertiesFile(pack, changes, cipherTextPath)
-        .and_then([&cipherTool](const PropertiesFile &entries) {
-            return checkAliasesMatch(*cipherTool, entries);
+        .and_then([&cipherToolFile](const PropertiesFile &propertiesFile) {
+            return checkAliasesMatch(*cipherToolFile, propertiesFile);
         });
 }
 

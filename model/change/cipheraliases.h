@@ -18,6 +18,7 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
 
 /// Adds a note to `changes` that lists the secrets which remain plain text in the configuration
 /// files. Use this function instead of addPasswordsToVault() if Secure Vault is already encrypted.
-void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes);
+void addPlainTextSecretsNote(const ProductProfile &profile, const PackSource &pack,
+                             NodeChanges &changes);
 
 } // namespace das

@@ -27,28 +27,29 @@ struct FileEdits {
 
 namespace {
 
-QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
+QList<FileEdits> collectEditsPerFile(const ProductProfile &profile, const Facts &templateVariables)
 {
     QList<FileEdits> files;
     for (const FileTemplate &file : profile.files) {
-        if (!facts.satisfies(file.condition))
+        if (!templateVariables.satisfies(file.condition))
             continue;
-        const auto existing = std::ranges::find(files, file.path, &FileEdits::path);
-        if (existing == files.end())
-            files.append({file.path, file.kind, file.optional, expandEdits(file, facts)});
+        const auto editsForSameFile = std::ranges::find(files, file.path, &FileEdits::path);
+        if (editsForSameFile == files.end())
+            files.append(
+                {file.path, file.kind, file.optional, expandEdits(file, templateVariables)});
         else
-            existing->ops.append(expandEdits(file, facts));
+            editsForSameFile->ops.append(expandEdits(file, templateVariables));
     }
     return files;
 }
 
-/// Returns true if the edits write one of `flags` (the system properties that select the node's
+/// Returns true if the edits write one of `roleFlags` (the system properties that select the node's
 /// roles) into the file as a Java option.
-bool writesRoleFlags(const FileEdits &file, const QStringList &flags)
+bool writesRoleFlags(const FileEdits &file, const QStringList &roleFlags)
 {
-    return std::ranges::any_of(file.ops, [&flags](const EditOp &op) {
-        // `op.location` has the form "-Dname", but `flags` contains the names without "-D".
-        return op.verb == EditVerb::JavaOption && flags.contains(op.location.mid(2));
+    return std::ranges::any_of(file.ops, [&roleFlags](const EditOp &op) {
+        // `op.location` has the form "-Dname", but `roleFlags` contains the names without "-D".
+        return op.verb == EditVerb::JavaOption && roleFlags.contains(op.location.mid(2));
     });
 }
 
@@ -58,47 +59,53 @@ QString missingFileNote(const FileEdits &file, bool isCoveredByStartCommand)
     if (isCoveredByStartCommand)
         return Text::tr("%1 is missing from the product pack; the start command replaces it")
             .arg(file.path);
-    QStringList lines;
+    QStringList settingAssignments;
     for (const EditOp &op : file.ops)
-        lines.append(op.location + (op.location == kHeapOption ? QString() : u"="_s) +
-                     (op.secret ? kMaskedPassword : op.value));
+        settingAssignments.append(op.location + (op.location == kHeapOption ? QString() : u"="_s) +
+                                  (op.secret ? kMaskedPassword : op.value));
     return Text::tr("%1 is missing from the product pack; set on the node: %2")
-        .arg(file.path, lines.join(u", "_s));
+        .arg(file.path, settingAssignments.join(u", "_s));
 }
 
 /// The permissions of a file that contains a secret. Only its owner, who runs the server, reads it.
 constexpr int kOwnerOnlyMode = 0600;
 
-int modeAfterEdits(const FileEdits &file, int mode)
+int permissionsAfterEdits(const FileEdits &file, int mode)
 {
     return std::ranges::any_of(file.ops, &EditOp::secret) ? mode & kOwnerOnlyMode : mode;
 }
 
 /// Returns the jars to copy from this computer to the node, skipping those that the node has
 /// already. Fails if a file cannot be read.
-Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts &facts,
+Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts &templateVariables,
                                      const PackSource &pack)
 {
     QList<FileChange> files;
-    for (const CopyTemplate &copy : profile.copies) {
-        for (const TextMap &item : facts.lists.value(copy.forEach)) {
-            const QString path = copy.destinationFolder + u'/' + item[u"item.fileName"_s];
-            const Result<QByteArray> bytes = readRegularFile(item[u"item.path"_s]);
+    for (const CopyTemplate &copyRule : profile.copies) {
+        for (const TextMap &jarVariables : templateVariables.lists.value(copyRule.forEach)) {
+            const QString path =
+                copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
+            const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
             if (!bytes)
-                return failAt(item[u"item.where"_s], bytes.error());
-            const Result<std::optional<PackFile>> existing = pack.read(path);
-            if (!existing)
-                return tl::unexpected(existing.error());
-            const bool isNew = !existing->has_value();
-            const QByteArray before = isNew ? QByteArray() : (*existing)->bytes;
+                return failAt(jarVariables[u"item.where"_s], bytes.error());
+            const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
+            if (!jarOnNode)
+                return tl::unexpected(jarOnNode.error());
+            const bool isNew = !jarOnNode->has_value();
+            const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
             // A snapshot of a node's configuration lists jars without their contents. A listed jar
             // with the same name is therefore assumed to be identical and is not copied.
-            if (isNew ? pack.fileNames(copy.destinationFolder).contains(item[u"item.fileName"_s])
-                      : before == *bytes)
+            if (isNew ? pack.fileNames(copyRule.destinationFolder)
+                            .contains(jarVariables[u"item.fileName"_s])
+                      : existingJarBytes == *bytes)
                 continue;
-            const Change change{copy.id, 0, {}, item[u"item.fileName"_s], profileText(copy.reason),
+            const Change change{copyRule.id,
+                                0,
+                                {},
+                                jarVariables[u"item.fileName"_s],
+                                translateProfileText(copyRule.reason),
                                 false};
-            files.append({path, before, *bytes, 0644, isNew, true, {change}});
+            files.append({path, existingJarBytes, *bytes, 0644, isNew, true, {change}});
         }
     }
     return files;
@@ -106,7 +113,7 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
 
 /// Fails if a configuration file cannot hold the password: it contains a control character or `${`,
 /// which the product expands as a variable (facts: files, values).
-Result<> checkPassword(const QString &password, const QString &key)
+Result<> checkPasswordCharacters(const QString &password, const QString &key)
 {
     if (password.contains(u"${"_s))
         return fail(Text::tr("%1 contains ${, which the product replaces; choose another password")
@@ -124,46 +131,51 @@ Result<> checkPassword(const QString &password, const QString &key)
 /// Fails if the user must enter a database password but has not. The node's existing password is
 /// reused only if the database user and server stay the same. A password inside a JDBC URL is
 /// reused only if the URL stays the same.
-Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
+Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames &installedSettings)
 {
-    for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        const QString url = facts.texts.value(purpose + u".url"_s);
-        if (facts.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(purpose)) &&
-            source.variable.isEmpty() &&
-            (source.user != facts.texts.value(purpose + u".user"_s) ||
-             !isSameServer(source.url, url) ||
-             (url != source.url &&
-              readJdbcUrl(source.url).value_or(DatabaseUrl()).urlContainedPassword)))
+    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+        const QString url = templateVariables.texts.value(databaseKey + u".url"_s);
+        if (templateVariables.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(databaseKey)) &&
+            datasource.variable.isEmpty() &&
+            (datasource.user != templateVariables.texts.value(databaseKey + u".user"_s) ||
+             !isSameServer(datasource.url, url) ||
+             (url != datasource.url &&
+              readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword)))
             return failAt(
-                planKeyForPassword(databasePasswordName(purpose)),
+                planKeyForPassword(databasePasswordName(databaseKey)),
                 {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
                           "use --secrets FILE")
-                     .arg(databasePasswordName(purpose), facts.texts.value(purpose + u".user"_s))});
+                     .arg(databasePasswordName(databaseKey),
+                          templateVariables.texts.value(databaseKey + u".user"_s))});
     }
     return {};
 }
 
 /// Fails if the node uses one datasource for two databases of the plan (such as users and
 /// registry), but the plan gives those databases different URLs, users or passwords.
-Result<> checkSharedDatasourcesAgree(const Facts &facts, const HomeNames &names)
+Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
+                                     const HomeNames &installedSettings)
 {
-    QMap<QString, QString> purposeByDatasource;
-    for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        if (!facts.satisfies(purpose + u".isPlanned"_s))
+    QMap<QString, QString> databaseKeyByDatasource;
+    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+        if (!templateVariables.satisfies(databaseKey + u".isPlanned"_s))
             continue;
-        const QString otherPurpose = purposeByDatasource.value(source.name, purpose);
-        purposeByDatasource.insert(source.name, purpose);
+        const QString conflictingDatabaseKey =
+            databaseKeyByDatasource.value(datasource.name, databaseKey);
+        databaseKeyByDatasource.insert(datasource.name, databaseKey);
         QStringList variableSuffixes{u".url"_s, u".user"_s};
-        if (facts.satisfies(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, otherPurpose)))
+        if (templateVariables.satisfies(
+                u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, conflictingDatabaseKey)))
             variableSuffixes.append(u".plainPassword"_s);
         for (const QString &suffix : std::as_const(variableSuffixes)) {
-            if (facts.texts.value(purpose + suffix) != facts.texts.value(otherPurpose + suffix))
+            if (templateVariables.texts.value(databaseKey + suffix) !=
+                templateVariables.texts.value(conflictingDatabaseKey + suffix))
                 return failAt(
-                    u"databases/%1/name"_s.arg(purpose),
+                    u"databases/%1/name"_s.arg(databaseKey),
                     {Text::tr(
                          "%1 and %2 share the datasource %3; give both the same database and user")
-                         .arg(u"databases/"_s + otherPurpose, u"databases/"_s + purpose,
-                              source.name)});
+                         .arg(u"databases/"_s + conflictingDatabaseKey,
+                              u"databases/"_s + databaseKey, datasource.name)});
         }
     }
     return {};
@@ -171,30 +183,32 @@ Result<> checkSharedDatasourcesAgree(const Facts &facts, const HomeNames &names)
 
 /// Returns the name of a password that the changes need but the user did not provide, or an empty
 /// string if nothing is missing.
-QString missingPasswordName(const Facts &facts, const HomeNames &names, const Secrets &secrets,
-                            const NodeChanges &changes)
+QString missingPasswordName(const Facts &templateVariables, const HomeNames &installedSettings,
+                            const Secrets &secrets, const NodeChanges &changes)
 {
-    for (const QString &purpose : names.sources.keys()) {
+    for (const QString &databaseKey : installedSettings.sources.keys()) {
         if (!secrets.contains(kDatabasePasswordName) &&
-            facts.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(purpose)) &&
-            facts.texts.value(purpose + u".plainPassword"_s).isEmpty())
+            templateVariables.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(databaseKey)) &&
+            templateVariables.texts.value(databaseKey + u".plainPassword"_s).isEmpty())
             return kDatabasePasswordName;
     }
-    const auto changesDeploymentSync = [](const FileChange &file) {
+    const auto modifiesDeploymentSync = [](const FileChange &file) {
         return std::ranges::any_of(file.changes, [](const Change &change) {
             return change.editId.startsWith("sync."_L1);
         });
     };
-    return facts.satisfies(u"sync.isSvn !svn.hasPassword"_s) &&
-                   std::ranges::any_of(changes.files, changesDeploymentSync)
+    return templateVariables.satisfies(u"sync.isSvn !svn.hasPassword"_s) &&
+                   std::ranges::any_of(changes.files, modifiesDeploymentSync)
                ? QString(kSvnPasswordName)
                : QString();
 }
 
-/// Refuses the deployment if a changed file needs a password that the node cannot fill in. A
-/// snapshot of a node's configuration has placeholders instead of passwords, and the node restores
-/// them only from the old version of the same file. Also removes the changed files from
-/// NodeChanges::unchanged.
+/// Sets NodeChanges::refusalReason if a changed file needs a password that the node cannot supply.
+///
+/// A snapshot (a saved copy of a node's configuration) contains placeholders instead of passwords.
+/// The node can fill in a placeholder only if the old version of the same file has it too.
+///
+/// This function also removes the changed files from NodeChanges::unchanged.
 void checkSecretPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
@@ -219,27 +233,27 @@ PackChanges::PackChanges(const ProductProfile &profile, const ClusterPlan &plan,
 
 void PackChanges::setPack(const PackSource &pack)
 {
-    if (m_pack.setPack(pack))
+    if (m_packReader.setPack(pack))
         return;
-    m_facts.reset();
-    m_names.reset();
-    m_files.clear();
-    m_copiedJars.reset();
+    m_templateVariableBuilder.reset();
+    m_installedSettings.reset();
+    m_fileCacheByPath.clear();
+    m_jarsToCopy.reset();
 }
 
 Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
-        if (const Result<> passwordCheck = checkPassword(password, name); !passwordCheck)
+        if (const Result<> passwordCheck = checkPasswordCharacters(password, name); !passwordCheck)
             return failAt(planKeyForPassword(name), passwordCheck.error());
     }
-    const bool keepsMemberDiscovery = m_plan.cluster.membership == Membership::Keep;
-    if ((keepsMemberDiscovery || !node.templateNodeId.isEmpty()) &&
-        PackFiles(m_pack, m_profile).editedFiles().isEmpty() &&
+    const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::Keep;
+    if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&
+        PackFiles(m_packReader, m_profile).editedFiles().isEmpty() &&
         (!node.templateNodeId.isEmpty() || hasEditedSettings(node.home, m_profile)))
-        return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
+        return changesFromTemplateNode(m_profile, m_plan, node, m_secrets, m_packReader);
     return applyEdits(node).map([&](NodeChanges changes) {
-        if (keepsMemberDiscovery && !m_names->hasMemberDiscovery)
+        if (keepsMembershipSettings && !m_installedSettings->hasMemberDiscovery)
             changes.refusalReason =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
@@ -251,45 +265,49 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
 
 Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
 {
-    if (!m_names) {
-        PackFiles files(m_pack, m_profile);
+    if (!m_installedSettings) {
+        PackFiles files(m_packReader, m_profile);
         const Home home = readHome(files, m_profile);
         if (files.error())
             return tl::unexpected(*files.error());
-        m_names = home.names;
-        m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
+        m_installedSettings = home.names;
+        m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
     }
-    const Facts facts = m_facts->forNode(node);
-    if (const Result<> datasourceCheck = checkDatabasePasswords(facts, *m_names).and_then([&] {
-            return checkSharedDatasourcesAgree(facts, *m_names);
-        });
+    const Facts templateVariables = m_templateVariableBuilder->forNode(node);
+    if (const Result<> datasourceCheck =
+            checkDatabasePasswords(templateVariables, *m_installedSettings).and_then([&] {
+                return checkSharedDatasourcesAgree(templateVariables, *m_installedSettings);
+            });
         !datasourceCheck)
         return tl::unexpected(datasourceCheck.error());
-    const QStringList flags = startFlags(m_profile, node.roles);
+    const QStringList roleFlags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
-    if (dynamic_cast<const Snapshot *>(&m_pack.pack()) != nullptr)
+    if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
         changes.unchanged.emplace();
-    for (const FileEdits &file : editsByPath(m_profile, facts)) {
-        if (const Result<> changeResult = changeFile(file, flags, changes); !changeResult)
+    for (const FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
+        if (const Result<> changeResult = applyEditsToFile(file, roleFlags, changes); !changeResult)
             return tl::unexpected(changeResult.error());
     }
-    changes.notes += staleSettingNotes(m_profile, m_pack, facts, *m_names, changes);
-    if (!m_copiedJars) {
-        Result<QList<FileChange>> copies = jarsToCopy(m_profile, facts, m_pack);
-        if (!copies)
-            return tl::unexpected(copies.error());
-        m_copiedJars = std::move(*copies);
+    changes.notes += staleSettingNotes(m_profile, m_packReader, templateVariables,
+                                       *m_installedSettings, changes);
+    if (!m_jarsToCopy) {
+        Result<QList<FileChange>> jarChanges =
+            jarsToCopy(m_profile, templateVariables, m_packReader);
+        if (!jarChanges)
+            return tl::unexpected(jarChanges.error());
+        m_jarsToCopy = std::move(*jarChanges);
     }
-    changes.files.append(*m_copiedJars);
-    if (m_plan.cluster.secureVault && m_names->isVaultEncrypted) {
-        notePlainSecrets(m_profile, m_pack, changes);
+    changes.files.append(*m_jarsToCopy);
+    if (m_plan.cluster.secureVault && m_installedSettings->isVaultEncrypted) {
+        addPlainTextSecretsNote(m_profile, m_packReader, changes);
     } else if (m_plan.cluster.secureVault) {
-        if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_pack, changes);
+        if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_packReader, changes);
             !vaultResult)
             return tl::unexpected(vaultResult.error());
     }
-    if (const QString name = missingPasswordName(facts, *m_names, m_secrets, changes);
+    if (const QString name =
+            missingPasswordName(templateVariables, *m_installedSettings, m_secrets, changes);
         !name.isEmpty())
         changes.refusalReason = Text::tr("%1 is missing; use --secrets FILE").arg(name);
     if (changes.unchanged)
@@ -299,63 +317,64 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
 
 /// Applies the edits to one configuration file, and records the new contents and any notes for the
 /// user in `nodeChanges`.
-Result<> PackChanges::changeFile(const FileEdits &file, const QStringList &flags,
-                                 NodeChanges &nodeChanges)
+Result<> PackChanges::applyEditsToFile(const FileEdits &file, const QStringList &roleFlags,
+                                       NodeChanges &nodeChanges)
 {
-    const Result<CachedFile *> found = loadFile(file);
-    if (!found)
-        return tl::unexpected(found.error());
-    const bool hasRoleFlags = writesRoleFlags(file, flags);
-    CachedFile &cached = **found;
-    if (!cached.editor) {
+    const Result<CachedFile *> loadResult = loadFile(file);
+    if (!loadResult)
+        return tl::unexpected(loadResult.error());
+    const bool hasRoleFlags = writesRoleFlags(file, roleFlags);
+    CachedFile &cachedFile = **loadResult;
+    if (!cachedFile.editor) {
         nodeChanges.notes.append(missingFileNote(file, hasRoleFlags));
         return {};
     }
     nodeChanges.flagsInLauncher = nodeChanges.flagsInLauncher || hasRoleFlags;
-    const Result<EditedBytes> editResult = cached.editor->apply(file.ops);
+    const Result<EditedBytes> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
         // The error must name the file in the current product pack, but the cached file may have
         // been read from another pack with identical contents.
-        error.file = m_pack.describe(file.path);
+        error.file = m_packReader.describe(file.path);
         return tl::unexpected(error);
     }
-    if (editResult->bytes != cached.stock.bytes)
-        nodeChanges.files.append({file.path, cached.stock.bytes, editResult->bytes,
-                                  modeAfterEdits(file, cached.stock.mode), false, false,
-                                  editResult->changes});
+    if (editResult->bytes != cachedFile.originalFile.bytes)
+        nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
+                                  permissionsAfterEdits(file, cachedFile.originalFile.mode), false,
+                                  false, editResult->changes});
     else if (nodeChanges.unchanged)
         nodeChanges.unchanged->append(
             {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
-    if (editResult->keptCipherTextCount > 0)
+    if (editResult->unchangedEncryptedCount > 0)
         nodeChanges.notes.append(
             Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
                      "change one, run ciphertool.sh -Dchange")
                 .arg(file.path)
-                .arg(editResult->keptCipherTextCount));
+                .arg(editResult->unchangedEncryptedCount));
     return {};
 }
 
 Result<PackChanges::CachedFile *> PackChanges::loadFile(const FileEdits &file)
 {
-    if (const auto found = m_files.find(file.path); found != m_files.end())
-        return &*found;
-    const Result<std::optional<PackFile>> packFile = m_pack.read(file.path);
+    if (const auto cacheEntry = m_fileCacheByPath.find(file.path);
+        cacheEntry != m_fileCacheByPath.end())
+        return &*cacheEntry;
+    const Result<std::optional<PackFile>> packFile = m_packReader.read(file.path);
     if (!packFile)
         return tl::unexpected(packFile.error());
-    const QString name = m_pack.describe(file.path);
+    const QString name = m_packReader.describe(file.path);
     if (!packFile->has_value()) {
         if (!file.optional)
             return fail(Text::tr("is missing; copy it from the original product pack"), name);
-        return &*m_files.insert(file.path, {});
+        return &*m_fileCacheByPath.insert(file.path, {});
     }
-    PackFile stock = **packFile;
-    const Result<SourceText> source = decodeDocument(file.kind, stock.bytes, name);
+    PackFile originalFile = **packFile;
+    const Result<SourceText> source = decodeDocument(file.kind, originalFile.bytes, name);
     if (!source)
         return tl::unexpected(source.error());
-    if (!secretNamesIn(stock.bytes).isEmpty())
-        stock.mode &= kOwnerOnlyMode;
-    return &*m_files.insert(file.path, {stock, FileEditing(file.kind, *source)});
+    if (!secretNamesIn(originalFile.bytes).isEmpty())
+        originalFile.mode &= kOwnerOnlyMode;
+    return &*m_fileCacheByPath.insert(file.path, {originalFile, FileEditing(file.kind, *source)});
 }
 
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
@@ -371,26 +390,27 @@ QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterP
 {
     QList<NodeChanges> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
-        const QStringList flags = startFlags(profile, node.roles);
+        const QStringList roleFlags = startFlags(profile, node.roles);
         NodeChanges &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
-        if (flags.isEmpty())
+        if (roleFlags.isEmpty())
             continue;
-        const QList<FileEdits> files = editsByPath(profile, factsFor(profile, plan, node));
-        changes.flagsInLauncher = std::ranges::any_of(
-            files, [&flags](const FileEdits &file) { return writesRoleFlags(file, flags); });
+        const QList<FileEdits> files = collectEditsPerFile(profile, factsFor(profile, plan, node));
+        changes.flagsInLauncher = std::ranges::any_of(files, [&roleFlags](const FileEdits &file) {
+            return writesRoleFlags(file, roleFlags);
+        });
     }
     return changesPerNode;
 }
 
 QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
 {
-    QStringList missing;
+    QStringList missingPasswordNames;
     if (!secrets.contains(kDatabasePasswordName))
-        missing.append(kDatabasePasswordName);
+        missingPasswordNames.append(kDatabasePasswordName);
     if (plan.deploymentSync.kind == SyncKind::Svn && !secrets.contains(kSvnPasswordName))
-        missing.append(kSvnPasswordName);
-    return missing;
+        missingPasswordNames.append(kSvnPasswordName);
+    return missingPasswordNames;
 }
 
 QStringList optionalSecretNames(const ClusterPlan &plan)

@@ -43,24 +43,25 @@ private:
     /// A cached original configuration file and the object that edits it. `editor` is empty if the
     /// file is optional and missing.
     struct CachedFile {
-        PackFile stock;
+        PackFile originalFile;
         std::optional<FileEditing> editor;
     };
 
     Result<NodeChanges> applyEdits(const NodePlan &node);
-    Result<> changeFile(const FileEdits &file, const QStringList &flags, NodeChanges &nodeChanges);
+    Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleFlags,
+                              NodeChanges &nodeChanges);
     Result<CachedFile *> loadFile(const FileEdits &file);
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
-    CachingPack m_pack;
+    CachingPack m_packReader;
     /// The datasource names and other existing settings that were read from the current pack.
-    std::optional<HomeNames> m_names;
-    std::optional<NodeFactsBuilder> m_facts;
-    QMap<QString, CachedFile> m_files; ///< The cached files, keyed by relative path.
+    std::optional<HomeNames> m_installedSettings;
+    std::optional<NodeFactsBuilder> m_templateVariableBuilder;
+    QMap<QString, CachedFile> m_fileCacheByPath; ///< The cached files, keyed by relative path.
     /// The jars to copy. They are read only once, because every node gets the same jars.
-    std::optional<QList<FileChange>> m_copiedJars;
+    std::optional<QList<FileChange>> m_jarsToCopy;
 };
 
 /// Returns the changes for a single node. Fails in the same cases as PackChanges::changesFor().

@@ -23,15 +23,15 @@ QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
         return maskedAndTrimmed(op.items.join(QString()));
     if (op.verb != EditVerb::Ensure)
         return op.secret ? kMaskedPassword : withPasswordsMasked(op.value);
-    QStringList parts;
+    QStringList maskedReplacements;
     for (const TextEdit &edit : edits) {
         // withPasswordsMasked() finds passwords by the names of XML elements. A secret value
         // without a surrounding element is therefore masked as a whole.
         const bool isXmlElement = edit.replacement.trimmed().startsWith(u'<');
-        parts.append(op.secret && !isXmlElement ? kMaskedPassword
-                                                : maskedAndTrimmed(edit.replacement));
+        maskedReplacements.append(op.secret && !isXmlElement ? kMaskedPassword
+                                                             : maskedAndTrimmed(edit.replacement));
     }
-    return parts.join(u'\n');
+    return maskedReplacements.join(u'\n');
 }
 
 /// Returns the offset of the replacement's first non-space character. This skips the line break
@@ -39,106 +39,109 @@ QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
 qsizetype visibleTextOffset(const TextEdit &edit)
 {
     const auto isSpace = [](QChar c) { return c.isSpace(); };
-    const auto *const first = std::ranges::find_if_not(edit.replacement, isSpace);
+    const auto *const firstNonSpace = std::ranges::find_if_not(edit.replacement, isSpace);
     const qsizetype leadingSpaceCount =
-        first == edit.replacement.cend() ? 0 : first - edit.replacement.cbegin();
+        firstNonSpace == edit.replacement.cend() ? 0 : firstNonSpace - edit.replacement.cbegin();
     return edit.span.begin + leadingSpaceCount;
 }
 
 /// Maps an offset in the old text to the corresponding offset after `edits` have been applied.
 qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 {
-    qsizetype result = offset;
+    qsizetype shiftedOffset = offset;
     for (const TextEdit &edit : edits) {
         if (edit.span.begin < offset)
-            result += edit.replacement.size() - (edit.span.end - edit.span.begin);
+            shiftedOffset += edit.replacement.size() - (edit.span.end - edit.span.begin);
     }
-    return result;
+    return shiftedOffset;
 }
 
 } // namespace
 
-FileEditing::FileEditing(DocumentKind kind, const SourceText &stock)
+FileEditing::FileEditing(DocumentKind kind, const SourceText &originalText)
     : m_kind(kind),
-      m_states{{stock, {}, 0}}
+      m_stateHistory{{originalText, {}, 0}}
 {
 }
 
 Result<EditedBytes> FileEditing::apply(const QList<EditOp> &ops)
 {
-    const qsizetype reusedOpCount = std::ranges::mismatch(ops, m_ops).in1 - ops.begin();
-    if (m_result && reusedOpCount == ops.size() && reusedOpCount == m_ops.size())
-        return *m_result;
-    m_result.reset();
-    m_ops = ops.first(reusedOpCount);
-    m_states.erase(m_states.begin() + reusedOpCount + 1, m_states.end());
-    for (const EditOp &op : ops.sliced(reusedOpCount)) {
-        Result<EditState> state = applyOp(m_states.back(), op);
+    const qsizetype cachedOpCount = std::ranges::mismatch(ops, m_appliedOps).in1 - ops.begin();
+    if (m_cachedResult && cachedOpCount == ops.size() && cachedOpCount == m_appliedOps.size())
+        return *m_cachedResult;
+    m_cachedResult.reset();
+    m_appliedOps = ops.first(cachedOpCount);
+    m_stateHistory.erase(m_stateHistory.begin() + cachedOpCount + 1, m_stateHistory.end());
+    for (const EditOp &op : ops.sliced(cachedOpCount)) {
+        Result<EditState> state = applyOp(m_stateHistory.back(), op);
         if (!state)
             return tl::unexpected(state.error());
-        m_ops.append(op);
-        m_states.push_back(std::move(*state));
+        m_appliedOps.append(op);
+        m_stateHistory.push_back(std::move(*state));
     }
-    const EditState &last = m_states.back();
-    QList<ChangeWithOffset> changes = last.changes;
+    const EditState &finalState = m_stateHistory.back();
+    QList<ChangeWithOffset> changes = finalState.changes;
     std::ranges::stable_sort(changes, {}, &ChangeWithOffset::offset);
-    EditedBytes result{last.source.bytes(), {}, last.keptCipherTextCount};
-    const QStringView text = last.source.text();
+    EditedBytes result{finalState.source.bytes(), {}, finalState.unchangedEncryptedCount};
+    const QStringView text = finalState.source.text();
     int line = 1;
     qsizetype previousOffset = 0;
-    for (ChangeWithOffset &placed : changes) {
-        const qsizetype offset = std::clamp(placed.offset, previousOffset, text.size());
+    for (ChangeWithOffset &positionedChange : changes) {
+        const qsizetype offset = std::clamp(positionedChange.offset, previousOffset, text.size());
         line += static_cast<int>(text.sliced(previousOffset, offset - previousOffset).count(u'\n'));
         previousOffset = offset;
-        placed.change.line = line;
-        result.changes.append(placed.change);
+        positionedChange.change.line = line;
+        result.changes.append(positionedChange.change);
     }
-    m_result = result;
+    m_cachedResult = result;
     return result;
 }
 
 Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditOp &op) const
 {
-    if (const Result<> aliasCheck = checkNoVaultAlias(state.source, op); !aliasCheck)
-        return tl::unexpected(aliasCheck.error());
+    if (const Result<> vaultOverrideCheck = checkPasswordNotOverriddenByVault(state.source, op);
+        !vaultOverrideCheck)
+        return tl::unexpected(vaultOverrideCheck.error());
     const Result<QList<TextEdit>> edits = planEdit(m_kind, state.source, op);
     if (!edits)
         return tl::unexpected(edits.error());
     if (edits->isEmpty()) {
         const bool staysEncrypted =
             m_kind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
-        state.keptCipherTextCount += staysEncrypted ? 1 : 0;
+        state.unchangedEncryptedCount += staysEncrypted ? 1 : 0;
         return state;
     }
-    Change change{op.id, 0, {}, displayedNewValue(op, *edits), profileText(op.reason), op.secret};
-    if (const Result<QString> before = currentValue(m_kind, state.source, op);
-        before && !before->isEmpty())
-        change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*before);
-    Result<SourceText> edited = state.source.withEdits(*edits);
-    if (!edited)
-        return tl::unexpected(edited.error());
-    state.source = std::move(*edited);
-    for (ChangeWithOffset &placed : state.changes)
-        placed.offset = offsetAfterEdits(placed.offset, *edits);
+    Change change{op.id,    0, {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
+                  op.secret};
+    if (const Result<QString> oldValue = currentValue(m_kind, state.source, op);
+        oldValue && !oldValue->isEmpty())
+        change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*oldValue);
+    Result<SourceText> editedText = state.source.withEdits(*edits);
+    if (!editedText)
+        return tl::unexpected(editedText.error());
+    state.source = std::move(*editedText);
+    for (ChangeWithOffset &positionedChange : state.changes)
+        positionedChange.offset = offsetAfterEdits(positionedChange.offset, *edits);
     state.changes.append({change, visibleTextOffset(edits->first())});
     return state;
 }
 
 /// Fails if `op` writes a plain password to an element that has a Secure Vault alias. The server
 /// would ignore it and use the password in the vault (facts: vault, spark).
-Result<> FileEditing::checkNoVaultAlias(const SourceText &source, const EditOp &op) const
+Result<> FileEditing::checkPasswordNotOverriddenByVault(const SourceText &source,
+                                                        const EditOp &op) const
 {
     if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
         op.value == kVaultPasswordPlaceholder)
         return {};
-    EditOp aliasLookup = op;
-    aliasLookup.location += u"/@svns:secretAlias"_s;
-    const Result<QString> name = currentValue(m_kind, source, aliasLookup);
-    if (!name || name->isEmpty())
+    EditOp aliasLookupOp = op;
+    aliasLookupOp.location += u"/@svns:secretAlias"_s;
+    const Result<QString> vaultAlias = currentValue(m_kind, source, aliasLookupOp);
+    if (!vaultAlias || vaultAlias->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "
                          "restore --force`, or remove svns:secretAlias")
-                    .arg(op.location, *name),
+                    .arg(op.location, *vaultAlias),
                 source.file());
 }
 

@@ -11,15 +11,16 @@ namespace das {
 /// The result of applying a list of edits to a file.
 struct EditedBytes {
     QByteArray bytes;
-    QList<Change> changes;       ///< The edited values, sorted by line number.
-    int keptCipherTextCount = 0; ///< The number of encrypted passwords that were left unchanged.
+    QList<Change> changes; ///< The edited values, sorted by line number.
+    int unchangedEncryptedCount =
+        0; ///< The number of encrypted passwords that were left unchanged.
 };
 
 /// Applies a different list of edits to the same original configuration file for each node.
 /// Intermediate results are cached, because most edits are equal for all nodes.
 class FileEditing {
 public:
-    FileEditing(DocumentKind kind, const SourceText &stock);
+    FileEditing(DocumentKind kind, const SourceText &originalText);
 
     /// Returns the original file with `ops` applied in order.
     ///
@@ -39,18 +40,18 @@ private:
     struct EditState {
         SourceText source;
         QList<ChangeWithOffset> changes;
-        int keptCipherTextCount = 0;
+        int unchangedEncryptedCount = 0;
     };
 
     Result<EditState> applyOp(EditState state, const EditOp &op) const;
-    Result<> checkNoVaultAlias(const SourceText &source, const EditOp &op) const;
+    Result<> checkPasswordNotOverriddenByVault(const SourceText &source, const EditOp &op) const;
 
     DocumentKind m_kind;
     /// The edits that the previous call of apply() applied successfully.
-    QList<EditOp> m_ops;
+    QList<EditOp> m_appliedOps;
     /// The file before any edit, followed by the file after each edit in m_ops.
-    std::vector<EditState> m_states;
-    std::optional<EditedBytes> m_result;
+    std::vector<EditState> m_stateHistory;
+    std::optional<EditedBytes> m_cachedResult;
 };
 
 } // namespace das

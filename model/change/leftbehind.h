@@ -8,12 +8,12 @@ namespace das {
 
 /// Returns true if two JDBC URLs have the same host and port. If either cannot be parsed, the whole
 /// URLs are compared without their passwords.
-bool isSameServer(const QString &url, const QString &other);
+bool isSameServer(const QString &firstUrl, const QString &secondUrl);
 
 /// Returns translated warnings about settings that will still contain an old address or password
 /// after `changes` are applied, such as custom datasources, user stores and bind addresses.
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
-                              const Facts &facts, const HomeNames &names,
+                              const Facts &templateVariables, const HomeNames &installedSettings,
                               const NodeChanges &changes);
 
 } // namespace das

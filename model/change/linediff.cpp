@@ -24,10 +24,10 @@ constexpr size_t kMaxComparedLines = 20000;
 /// Decodes a file as UTF-8, or as Latin-1 if that fails. A byte order mark stays in the first line.
 QString decodeForDiff(const QByteArray &bytes)
 {
-    QStringDecoder utf8(QStringDecoder::Utf8,
-                        QStringDecoder::Flag::Stateless | QStringDecoder::Flag::ConvertInitialBom);
-    const QString text = utf8(bytes);
-    return utf8.hasError() ? QString::fromLatin1(bytes) : text;
+    QStringDecoder utf8Decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless |
+                                                         QStringDecoder::Flag::ConvertInitialBom);
+    const QString text = utf8Decoder(bytes);
+    return utf8Decoder.hasError() ? QString::fromLatin1(bytes) : text;
 }
 
 /// A decoded file, split into lines.
@@ -54,13 +54,15 @@ struct FileLines {
     std::vector<QStringView> lines;
 };
 
-/// The lines of one text that also occur in the other text. Only these are passed to the diff
-/// algorithm.
+/// The lines of one file version (old or new) that occur in both versions. The diff algorithm
+/// receives only these lines, because all other lines are certainly added or removed.
 struct CommonLines {
-    std::vector<int> lineIds;        ///< An ID for each line. Equal lines have equal IDs.
-    std::vector<size_t> lineIndexes; ///< The index of each line in its own text.
+    /// An ID for each line. Equal lines have equal IDs.
+    std::vector<int> lineIds;
+    /// The 0-based position of each line in the compared range of its file.
+    std::vector<size_t> lineIndexes;
 
-    void add(int lineId, size_t lineIndex)
+    void appendLine(int lineId, size_t lineIndex)
     {
         lineIds.push_back(lineId);
         lineIndexes.push_back(lineIndex);
@@ -76,48 +78,49 @@ struct CommonLinesPerText {
 CommonLinesPerText findCommonLines(std::span<const QStringView> oldLines,
                                    std::span<const QStringView> newLines)
 {
-    const auto hash = [](QStringView line) { return qHash(line); };
-    std::unordered_map<QStringView, int, decltype(hash)> idByLine(oldLines.size(), hash);
+    const auto hashLine = [](QStringView line) { return qHash(line); };
+    std::unordered_map<QStringView, int, decltype(hashLine)> idByLine(oldLines.size(), hashLine);
     for (const QStringView line : oldLines)
         idByLine.try_emplace(line, int(idByLine.size()));
     std::vector<bool> isInBothTexts(idByLine.size());
     CommonLinesPerText commonLines;
     for (size_t j = 0; j < newLines.size(); ++j) {
-        if (const auto found = idByLine.find(newLines[j]); found != idByLine.end()) {
-            commonLines.after.add(found->second, j);
-            isInBothTexts[size_t(found->second)] = true;
+        if (const auto lineIdEntry = idByLine.find(newLines[j]); lineIdEntry != idByLine.end()) {
+            commonLines.after.appendLine(lineIdEntry->second, j);
+            isInBothTexts[size_t(lineIdEntry->second)] = true;
         }
     }
     for (size_t i = 0; i < oldLines.size(); ++i) {
         if (const int lineId = idByLine.at(oldLines[i]); isInBothTexts[size_t(lineId)])
-            commonLines.before.add(lineId, i);
+            commonLines.before.appendLine(lineId, i);
     }
     return commonLines;
 }
 
 /// The numbers of lines that are equal at the start and at the end of two texts.
-struct CommonAffixLengths {
-    size_t prefixLines = 0;
-    size_t suffixLines = 0;
+struct CommonEdgeLineCounts {
+    size_t prefixLineCount = 0;
+    size_t suffixLineCount = 0;
 };
 
-/// Returns how many lines are equal at the start and at the end of the two texts. The count at the
-/// end is reduced by a few lines, so that the diff shows an inserted XML block with its own closing
-/// tags.
-CommonAffixLengths commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
+/// Returns the numbers of equal lines at the start and at the end of the two files.
+///
+/// The number at the end is reduced by up to eight lines. Otherwise the closing tags of an inserted
+/// XML block could be mistaken for unchanged lines.
+CommonEdgeLineCounts commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
 {
     constexpr size_t kSuffixLinesToCompare = 8;
-    const size_t maxCommonLength = std::min(before.lines.size(), after.lines.size());
+    const size_t shorterFileLineCount = std::min(before.lines.size(), after.lines.size());
     const auto firstMismatch =
         std::ranges::mismatch(before.lines, after.lines).in1 - before.lines.begin();
-    const auto prefixLength = static_cast<size_t>(firstMismatch);
-    size_t suffixLength = 0;
-    while (suffixLength < maxCommonLength - prefixLength &&
-           before.lines[before.lines.size() - 1 - suffixLength] ==
-               after.lines[after.lines.size() - 1 - suffixLength])
-        ++suffixLength;
-    return {prefixLength,
-            suffixLength > kSuffixLinesToCompare ? suffixLength - kSuffixLinesToCompare : 0};
+    const auto prefixLineCount = static_cast<size_t>(firstMismatch);
+    size_t suffixLineCount = 0;
+    while (suffixLineCount < shorterFileLineCount - prefixLineCount &&
+           before.lines[before.lines.size() - 1 - suffixLineCount] ==
+               after.lines[after.lines.size() - 1 - suffixLineCount])
+        ++suffixLineCount;
+    return {prefixLineCount,
+            suffixLineCount > kSuffixLinesToCompare ? suffixLineCount - kSuffixLinesToCompare : 0};
 }
 
 /// The role of a line in a unified diff: unchanged, only in the old text, or only in the new text.
@@ -134,55 +137,55 @@ struct ComparedLine {
 /// Returns all lines from the first to the last difference, with context lines at both ends.
 std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines &after)
 {
-    const CommonAffixLengths commonLengths = commonPrefixAndSuffix(before, after);
-    const size_t prefixLength = commonLengths.prefixLines;
-    const size_t suffixLength = commonLengths.suffixLines;
+    const CommonEdgeLineCounts commonLineCounts = commonPrefixAndSuffix(before, after);
+    const size_t prefixLineCount = commonLineCounts.prefixLineCount;
+    const size_t suffixLineCount = commonLineCounts.suffixLineCount;
     const std::span oldLines =
         std::span(before.lines)
-            .subspan(prefixLength, before.lines.size() - prefixLength - suffixLength);
+            .subspan(prefixLineCount, before.lines.size() - prefixLineCount - suffixLineCount);
     const std::span newLines =
         std::span(after.lines)
-            .subspan(prefixLength, after.lines.size() - prefixLength - suffixLength);
+            .subspan(prefixLineCount, after.lines.size() - prefixLineCount - suffixLineCount);
     std::vector<ComparedLine> lines;
-    const auto add = [&](LineKind kind, size_t i, size_t j) {
+    const auto appendDiffLine = [&](LineKind kind, size_t i, size_t j) {
         lines.push_back({kind, kind == LineKind::Added ? 0 : int(i) + 1,
                          kind == LineKind::Removed ? 0 : int(j) + 1});
     };
-    for (size_t k = prefixLength - std::min<size_t>(prefixLength, kContextLines); k < prefixLength;
-         ++k)
-        add(LineKind::Context, k, k);
+    for (size_t k = prefixLineCount - std::min<size_t>(prefixLineCount, kContextLines);
+         k < prefixLineCount; ++k)
+        appendDiffLine(LineKind::Context, k, k);
     size_t i = 0;
     size_t j = 0;
-    const auto addChanges = [&](size_t oldEnd, size_t newEnd) {
+    const auto appendChangedLinesUpTo = [&](size_t oldEnd, size_t newEnd) {
         for (; i < oldEnd; ++i)
-            add(LineKind::Removed, prefixLength + i, 0);
+            appendDiffLine(LineKind::Removed, prefixLineCount + i, 0);
         for (; j < newEnd; ++j)
-            add(LineKind::Added, 0, prefixLength + j);
+            appendDiffLine(LineKind::Added, 0, prefixLineCount + j);
     };
     if (oldLines.size() + newLines.size() <= kMaxComparedLines) {
-        const auto [commonInOld, commonInNew] = findCommonLines(oldLines, newLines);
-        dtl::Diff<int, std::vector<int>> diff(commonInOld.lineIds, commonInNew.lineIds);
+        const auto [oldCommonLines, newCommonLines] = findCommonLines(oldLines, newLines);
+        dtl::Diff<int, std::vector<int>> diff(oldCommonLines.lineIds, newCommonLines.lineIds);
         diff.compose();
         // The diff library dtl reports wrong line positions for long diffs, so this loop counts the
         // positions itself.
         size_t oldPosition = 0;
         size_t newPosition = 0;
-        for (const auto &[lineId, info] : diff.getSes().getSequence()) {
-            if (info.type == dtl::SES_DELETE) {
+        for (const auto &[lineId, diffStep] : diff.getSes().getSequence()) {
+            if (diffStep.type == dtl::SES_DELETE) {
                 ++oldPosition;
-            } else if (info.type == dtl::SES_ADD) {
+            } else if (diffStep.type == dtl::SES_ADD) {
                 ++newPosition;
             } else {
-                addChanges(commonInOld.lineIndexes[oldPosition++],
-                           commonInNew.lineIndexes[newPosition++]);
-                add(LineKind::Context, prefixLength + i++, prefixLength + j++);
+                appendChangedLinesUpTo(oldCommonLines.lineIndexes[oldPosition++],
+                                       newCommonLines.lineIndexes[newPosition++]);
+                appendDiffLine(LineKind::Context, prefixLineCount + i++, prefixLineCount + j++);
             }
         }
     }
-    addChanges(oldLines.size(), newLines.size());
-    for (size_t k = 0; k < std::min<size_t>(suffixLength, kContextLines); ++k)
-        add(LineKind::Context, before.lines.size() - suffixLength + k,
-            after.lines.size() - suffixLength + k);
+    appendChangedLinesUpTo(oldLines.size(), newLines.size());
+    for (size_t k = 0; k < std::min<size_t>(suffixLineCount, kContextLines); ++k)
+        appendDiffLine(LineKind::Context, before.lines.size() - suffixLineCount + k,
+                       after.lines.size() - suffixLineCount + k);
     return lines;
 }
 
@@ -195,9 +198,9 @@ std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const Compar
     for (size_t i = 0; i < lines.size(); ++i) {
         if (lines[i].kind == LineKind::Context)
             continue;
-        const size_t first = i - std::min<size_t>(i, kContextLines);
-        if (hunks.empty() || first > end) {
-            begin = first;
+        const size_t contextBeginIndex = i - std::min<size_t>(i, kContextLines);
+        if (hunks.empty() || contextBeginIndex > end) {
+            begin = contextBeginIndex;
             hunks.emplace_back();
         }
         end = std::min(lines.size(), i + kContextLines + 1);
@@ -218,9 +221,9 @@ public:
         m_lineCount = static_cast<int>(std::ranges::count_if(hunk, hasLineNumber));
         if (m_lineCount == 0)
             return;
-        m_firstLine = (*std::ranges::find_if(hunk, hasLineNumber)).*lineNumber;
-        const QStringView firstLine = file.lines[size_t(m_firstLine) - 1];
-        const QStringView lastLine = file.lines[size_t(m_firstLine + m_lineCount) - 2];
+        m_firstLineNumber = (*std::ranges::find_if(hunk, hasLineNumber)).*lineNumber;
+        const QStringView firstLine = file.lines[size_t(m_firstLineNumber) - 1];
+        const QStringView lastLine = file.lines[size_t(m_firstLineNumber + m_lineCount) - 2];
         const qsizetype beginOffset = firstLine.data() - file.text.constData();
         const qsizetype endOffset = lastLine.data() + lastLine.size() - file.text.constData();
         m_text = passwords == Passwords::Shown
@@ -239,14 +242,14 @@ public:
 
     qsizetype size() const { return m_text.size(); }
     /// Returns the first line number and the line count for the hunk header, such as "12,3".
-    QString range() const
+    QString headerLineRange() const
     {
-        return m_lineCount == 1 ? QString::number(m_firstLine)
-                                : u"%1,%2"_s.arg(m_firstLine).arg(m_lineCount);
+        return m_lineCount == 1 ? QString::number(m_firstLineNumber)
+                                : u"%1,%2"_s.arg(m_firstLineNumber).arg(m_lineCount);
     }
 
 private:
-    int m_firstLine = 0;
+    int m_firstLineNumber = 0;
     int m_lineCount = 0;
     QString m_text;
     qsizetype m_position = 0;
@@ -255,17 +258,19 @@ private:
 void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines &before,
              const FileLines &after, Passwords passwords)
 {
-    HunkSideReader oldSide(hunk, before, &ComparedLine::before, passwords);
-    HunkSideReader newSide(hunk, after, &ComparedLine::after, passwords);
+    HunkSideReader oldLineReader(hunk, before, &ComparedLine::before, passwords);
+    HunkSideReader newLineReader(hunk, after, &ComparedLine::after, passwords);
     QString &text = diff.unified;
-    text += u"@@ -%1 +%2 @@\n"_s.arg(oldSide.range(), newSide.range());
-    text.reserve(text.size() + oldSide.size() + newSide.size() + std::ssize(hunk));
+    text +=
+        u"@@ -%1 +%2 @@\n"_s.arg(oldLineReader.headerLineRange(), newLineReader.headerLineRange());
+    text.reserve(text.size() + oldLineReader.size() + newLineReader.size() + std::ssize(hunk));
     for (const ComparedLine &line : hunk) {
-        const QStringView removed = line.before > 0 ? oldSide.next() : QStringView();
+        const QStringView oldLineText = line.before > 0 ? oldLineReader.next() : QStringView();
         diff.added += line.kind == LineKind::Added ? 1 : 0;
         diff.removed += line.kind == LineKind::Removed ? 1 : 0;
         text += line.kind == LineKind::Context ? u' ' : line.kind == LineKind::Added ? u'+' : u'-';
-        text += line.after > 0 ? newSide.next() : removed; // Context lines come from the new text.
+        text += line.after > 0 ? newLineReader.next()
+                               : oldLineText; // Context lines come from the new text.
         text += u'\n';
         if (before.lacksFinalNewline(line.before) || after.lacksFinalNewline(line.after))
             text += u"\\ No newline at end of file\n"_s;
@@ -275,36 +280,36 @@ void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines
 /// Returns the hunks of the diff, without the "---" and "+++" header lines.
 FileDiff diffHunks(const FileChange &file, Passwords passwords)
 {
-    const FileLines before(file.before);
-    const FileLines after(file.after);
+    const FileLines oldFile(file.before);
+    const FileLines newFile(file.after);
     FileDiff diff;
-    const std::vector<ComparedLine> lines = comparedLines(before, after);
+    const std::vector<ComparedLine> lines = comparedLines(oldFile, newFile);
     for (const std::span<const ComparedLine> hunk : splitIntoHunks(lines))
-        addHunk(diff, hunk, before, after, passwords);
+        addHunk(diff, hunk, oldFile, newFile, passwords);
     return diff;
 }
 
 /// Returns the diff with its file header. `computeHunks` is called only for a changed text file.
 template <typename HunkFunction>
-FileDiff diffWithHeader(const QString &nodeId, const FileChange &file, const DiffSides &sides,
-                        const HunkFunction &computeHunks)
+FileDiff diffWithHeader(const QString &nodeId, const FileChange &file,
+                        const DiffPathPrefixes &sides, const HunkFunction &computeHunks)
 {
     if (file.before == file.after)
         return {};
-    const QString name = nodeId + u'/' + file.path;
-    const QString beginOffset = file.isNew ? u"/dev/null"_s : sides.before + u'/' + name;
-    const QString endOffset = sides.after + u'/' + name;
+    const QString displayPath = nodeId + u'/' + file.path;
+    const QString oldFileLabel = file.isNew ? u"/dev/null"_s : sides.before + u'/' + displayPath;
+    const QString newFileLabel = sides.after + u'/' + displayPath;
     if (file.isBinary)
-        return {u"Binary files %1 and %2 differ\n"_s.arg(beginOffset, endOffset), 0, 0};
+        return {u"Binary files %1 and %2 differ\n"_s.arg(oldFileLabel, newFileLabel), 0, 0};
     FileDiff diff = computeHunks();
-    diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(beginOffset, endOffset));
+    diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldFileLabel, newFileLabel));
     return diff;
 }
 
 } // namespace
 
 FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwords,
-                const DiffSides &sides)
+                const DiffPathPrefixes &sides)
 {
     return diffWithHeader(nodeId, file, sides, [&] { return diffHunks(file, passwords); });
 }
@@ -312,9 +317,9 @@ FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwor
 FileDiff NodeDiffs::diffFor(const QString &nodeId, const FileChange &file)
 {
     return diffWithHeader(nodeId, file, {}, [&] {
-        CachedDiff &cached = m_cache[file.path];
+        CachedDiff &cached = m_diffCacheByPath[file.path];
         if (cached.before != file.before || cached.after != file.after)
-            cached = {file.before, file.after, diffHunks(file, m_passwords)};
+            cached = {file.before, file.after, diffHunks(file, m_passwordVisibility)};
         return cached.diff;
     });
 }

@@ -20,7 +20,7 @@ struct FileDiff {
 };
 
 /// The path prefixes of the old and the new file in the header of a unified diff.
-struct DiffSides {
+struct DiffPathPrefixes {
     QString before = u"a"_s;
     QString after = u"b"_s;
 };
@@ -28,12 +28,12 @@ struct DiffSides {
 /// Returns the unified diff of one file with three lines of context. Passwords are masked after the
 /// comparison, so a changed password still appears as a changed line.
 FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwords,
-                const DiffSides &sides = {});
+                const DiffPathPrefixes &sides = {});
 
 /// Creates the diffs for many nodes, and reuses a diff if the next node changes a file identically.
 class NodeDiffs {
 public:
-    explicit NodeDiffs(Passwords passwords = Passwords::Masked) : m_passwords(passwords) {}
+    explicit NodeDiffs(Passwords passwords = Passwords::Masked) : m_passwordVisibility(passwords) {}
 
     /// Returns the same result as diffOf() with the default path prefixes.
     FileDiff diffFor(const QString &nodeId, const FileChange &file);
@@ -44,8 +44,9 @@ private:
         QByteArray after;
         FileDiff diff; ///< The hunks only, without the file header.
     };
-    Passwords m_passwords;
-    QHash<QString, CachedDiff> m_cache; ///< The most recent diff of each file, keyed by path.
+    Passwords m_passwordVisibility;
+    QHash<QString, CachedDiff>
+        m_diffCacheByPath; ///< The most recent diff of each file, keyed by path.
 };
 
 } // namespace das

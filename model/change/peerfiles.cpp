@@ -24,43 +24,44 @@ QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path
     return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
 }
 
-/// A view of a product pack in which the files copied from an existing node (the peer) override the
+/// A view of a product pack in which the files copied from the template node override the
 /// original files.
-class PeerOverlayPack final : public PackSource {
+class TemplateNodeOverlay final : public PackSource {
 public:
-    PeerOverlayPack(const Snapshot &peer, const PackSource &stock)
-        : m_peerFiles(peer),
-          m_originalPack(stock)
+    TemplateNodeOverlay(const Snapshot &templateNodeFiles, const PackSource &originalPack)
+        : m_templateNodeFiles(templateNodeFiles),
+          m_originalPack(originalPack)
     {
     }
 
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
-        return sourceOfFile(path).read(path);
+        return packContainingFile(path).read(path);
     }
     QStringList fileNames(const QString &folder) const override
     {
-        QStringList names = m_originalPack.fileNames(folder) + m_peerFiles.fileNames(folder);
+        QStringList names =
+            m_originalPack.fileNames(folder) + m_templateNodeFiles.fileNames(folder);
         names.removeDuplicates();
         return names;
     }
     QString describe(const QString &path) const override
     {
-        return sourceOfFile(path).describe(path);
+        return packContainingFile(path).describe(path);
     }
 
 private:
-    const PackSource &sourceOfFile(const QString &path) const
+    const PackSource &packContainingFile(const QString &path) const
     {
-        return m_peerFiles.files.contains(path) ? m_peerFiles : m_originalPack;
+        return m_templateNodeFiles.files.contains(path) ? m_templateNodeFiles : m_originalPack;
     }
 
-    const Snapshot &m_peerFiles;
+    const Snapshot &m_templateNodeFiles;
     const PackSource &m_originalPack;
 };
 
-/// Reads the files that a new node copies (see peerPaths()), including their passwords, from an
-/// installation folder on this computer. Fails if a file cannot be read.
+/// Reads the files that a new node copies (see pathsCopiedFromTemplateNode()), including their
+/// passwords, from an installation folder on this computer. Fails if a file cannot be read.
 Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &home)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(home);
@@ -68,7 +69,7 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
         return tl::unexpected(pack.error());
     const QDir root((*pack)->describe({}));
     QStringList paths;
-    for (const QString &folder : peerPaths(profile)) {
+    for (const QString &folder : pathsCopiedFromTemplateNode(profile)) {
         if (QFileInfo(root.filePath(folder)).isFile())
             paths.append(folder);
         QDirIterator files(root.filePath(folder), QDir::Files, QDirIterator::Subdirectories);
@@ -92,101 +93,112 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
 /// Returns true if a new node should copy this file from the existing node that serves as its
 /// template. Files that each server generates for itself are excluded
 /// (facts: files, own files of a node).
-bool isCopiedFromPeer(const ProductProfile &profile, const QString &path)
+bool isCopiedFromTemplateNode(const ProductProfile &profile, const QString &path)
 {
     const auto containsPath = [&path](const QString &folder) {
         return path == folder || path.startsWith(folder + u'/');
     };
-    return std::ranges::any_of(peerPaths(profile), containsPath) &&
+    return std::ranges::any_of(pathsCopiedFromTemplateNode(profile), containsPath) &&
            !profile.traits.nodeIdFiles.contains(path) &&
            !path.endsWith("/local-shard-allocation-config.conf"_L1) &&
            !path.contains("/patch0000/"_L1);
 }
 
-/// Replaces the IP address and host names of `peer`, the node from which `files` were copied, with
-/// those of `node`. The cluster member list in axis2.xml is left unchanged.
-void replacePeerAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
-                          const NodePlan &node)
+/// Replaces the IP address and host names of `templateNode`, the node from which `files` were
+/// copied, with those of `node`. The cluster member list in axis2.xml is left unchanged.
+void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
+                                  const NodePlan &templateNode, const NodePlan &node)
 {
-    for (QString NodePlan::*address :
+    for (QString NodePlan::*addressMember :
          {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
-        const auto sharesAddress = [&](const NodePlan &other) {
-            return other.id != peer.id && other.*address == peer.*address;
+        const auto hasTemplateNodeAddress = [&](const NodePlan &candidateNode) {
+            return candidateNode.id != templateNode.id &&
+                   candidateNode.*addressMember == templateNode.*addressMember;
         };
-        if ((peer.*address).isEmpty() || peer.*address == "localhost"_L1 ||
-            (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, sharesAddress)))
+        if ((templateNode.*addressMember).isEmpty() ||
+            templateNode.*addressMember == "localhost"_L1 ||
+            (addressMember != &NodePlan::ip &&
+             std::ranges::any_of(plan.nodes, hasTemplateNodeAddress)))
             // A host name that several nodes share may belong to a load balancer, so it is kept.
             continue;
-        const QString peerAddressPattern = addressPattern(peer.*address);
-        const QString newAddress = (node.*address).isEmpty() ? node.ip : node.*address;
+        const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
+        const QString newAddress = (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
             const QString memberListLookbehind =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
             if (isFileWithNodeAddress(path))
                 bytes = QString::fromLatin1(bytes)
-                            .replace(QRegularExpression(memberListLookbehind + peerAddressPattern),
+                            .replace(QRegularExpression(memberListLookbehind + oldAddressPattern),
                                      newAddress)
                             .toLatin1();
         }
     }
 }
 
-Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer,
-                             const NodePlan &node)
+Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const NodePlan &templateNode,
+                                       const NodePlan &node)
 {
-    if (peer.snapshot.isEmpty() && !QFileInfo(peer.home).isDir())
+    if (templateNode.snapshot.isEmpty() && !QFileInfo(templateNode.home).isDir())
         return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
                              "deploy over SSH, or enter a snapshot of %2")
-                        .arg(node.id, peer.id));
-    Result<Snapshot> files = peer.snapshot.isEmpty() ? snapshotOfFolder(profile, peer.home)
-                                                     : openSnapshot(peer.snapshot);
+                        .arg(node.id, templateNode.id));
+    Result<Snapshot> files = templateNode.snapshot.isEmpty()
+                                 ? snapshotOfFolder(profile, templateNode.home)
+                                 : openSnapshot(templateNode.snapshot);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // The start script is copied only between nodes with the same roles, because it may contain
         // the flags that select the roles (facts: launcher, flags).
-        if (!isCopiedFromPeer(profile, path) || files->files.value(path).isEmpty() ||
-            (path == profile.launcher && peer.roles != node.roles))
+        if (!isCopiedFromTemplateNode(profile, path) || files->files.value(path).isEmpty() ||
+            (path == profile.launcher && templateNode.roles != node.roles))
             files->files.remove(path);
     }
     return files;
 }
 
-/// Returns the paths of the keystore and truststore of the template node `peer` that lie outside
+/// Returns the paths of the keystore and truststore of the template node that lie outside
 /// the copied folders. The user must copy those files by hand.
-QStringList uncopiedKeystores(const ProductProfile &profile, const Snapshot &peer)
+QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot &templateNodeFiles)
 {
-    PackFiles files(peer, profile);
+    PackFiles files(templateNodeFiles, profile);
     QStringList paths{files.value(u"keystore.location"_s).text,
                       files.value(u"truststore.location"_s).text};
     paths.removeIf([&profile](QString path) {
         return path.isEmpty() ||
-               isCopiedFromPeer(
+               isCopiedFromTemplateNode(
                    profile, path.replace(u"${carbon.home}/"_s, pathInAnalyticsServer(profile, {})));
     });
     return paths;
 }
 
-/// Adds a file that is copied from the template node `peer` to `changes`, unless the file equals
+/// Adds a file that is copied from the template node to `changes`, unless the file equals
 /// the original in the product pack.
-Result<> addPeerFile(const QString &path, const QByteArray &bytes, const PackSource &stock,
-                     const QString &peer, NodeChanges &changes)
+Result<> addTemplateNodeFile(const QString &path, const QByteArray &bytes,
+                             const PackSource &originalPack, const QString &templateNodeId,
+                             NodeChanges &changes)
 {
-    const Result<std::optional<PackFile>> stockFile = stock.read(path);
-    if (!stockFile)
-        return tl::unexpected(stockFile.error());
-    const PackFile before = stockFile->value_or(PackFile());
-    if (before.bytes == bytes)
+    const Result<std::optional<PackFile>> originalFile = originalPack.read(path);
+    if (!originalFile)
+        return tl::unexpected(originalFile.error());
+    const PackFile originalOrEmptyFile = originalFile->value_or(PackFile());
+    if (originalOrEmptyFile.bytes == bytes)
         return {};
     auto file = std::ranges::find(changes.files, path, &FileChange::path);
     if (file == changes.files.end())
-        file = changes.files.insert(file, {path, {}, bytes, before.mode, false, false, {}});
-    file->before = before.bytes;
-    file->isNew = !stockFile->has_value();
+        file = changes.files.insert(file,
+                                    {path, {}, bytes, originalOrEmptyFile.mode, false, false, {}});
+    file->before = originalOrEmptyFile.bytes;
+    file->isNew = !originalFile->has_value();
     file->isBinary = bytes.contains('\0');
     const bool containsSecrets = path.contains("/security/"_L1) ||
                                  (!file->isBinary && !secretNamesIn(file->after).isEmpty());
-    file->mode = containsSecrets ? before.mode & 0700 : before.mode & (file->mode | 0111);
-    file->changes.prepend(
-        {u"node.like"_s, 0, {}, path.section(u'/', -1), Text::tr("As on %1").arg(peer), false});
+    file->mode = containsSecrets ? originalOrEmptyFile.mode & 0700
+                                 : originalOrEmptyFile.mode & (file->mode | 0111);
+    file->changes.prepend({u"node.like"_s,
+                           0,
+                           {},
+                           path.section(u'/', -1),
+                           Text::tr("As on %1").arg(templateNodeId),
+                           false});
     if (file->after == file->before)
         changes.files.erase(file);
     return {};
@@ -196,17 +208,17 @@ Result<> addPeerFile(const QString &path, const QByteArray &bytes, const PackSou
 
 bool isFileWithNodeAddress(const QString &path)
 {
-    static const QStringList names{u"axis2.xml"_s,
-                                   u"carbon.xml"_s,
-                                   u"catalina-server.xml"_s,
-                                   u"data-bridge-config.xml"_s,
-                                   u"event-processor.xml"_s,
-                                   u"hazelcast.properties"_s,
-                                   u"jmx.xml"_s,
-                                   u"metrics.xml"_s,
-                                   u"spark-defaults.conf"_s,
-                                   u"wso2server.sh"_s};
-    return names.contains(path.section(u'/', -1));
+    static const QStringList fileNamesWithNodeAddress{u"axis2.xml"_s,
+                                                      u"carbon.xml"_s,
+                                                      u"catalina-server.xml"_s,
+                                                      u"data-bridge-config.xml"_s,
+                                                      u"event-processor.xml"_s,
+                                                      u"hazelcast.properties"_s,
+                                                      u"jmx.xml"_s,
+                                                      u"metrics.xml"_s,
+                                                      u"spark-defaults.conf"_s,
+                                                      u"wso2server.sh"_s};
+    return fileNamesWithNodeAddress.contains(path.section(u'/', -1));
 }
 
 QString addressPattern(const QString &address)
@@ -219,7 +231,7 @@ QString userStoreFolder(const ProductProfile &profile)
     return pathInAnalyticsServer(profile, u"repository/deployment/server/userstores"_s);
 }
 
-QStringList peerPaths(const ProductProfile &profile)
+QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile)
 {
     return {profile.configuration,
             pathInAnalyticsServer(profile, u"repository/resources/security"_s),
@@ -231,39 +243,41 @@ QStringList peerPaths(const ProductProfile &profile)
             profile.launcher};
 }
 
-Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const ClusterPlan &plan,
-                                    const NodePlan &node, const Secrets &secrets,
-                                    const PackSource &stock)
+Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const ClusterPlan &plan,
+                                            const NodePlan &node, const Secrets &secrets,
+                                            const PackSource &originalPack)
 {
-    const NodePlan *peer = node.templateNodeId.isEmpty() ? &node : plan.node(node.templateNodeId);
-    if (peer == nullptr)
+    const NodePlan *templateNode =
+        node.templateNodeId.isEmpty() ? &node : plan.node(node.templateNodeId);
+    if (templateNode == nullptr)
         return fail(Text::tr("node \"%1\" is not in the plan").arg(node.templateNodeId));
-    Result<Snapshot> files = filesOfPeer(profile, *peer, node);
+    Result<Snapshot> files = readTemplateNodeFiles(profile, *templateNode, node);
     if (!files)
         return tl::unexpected(files.error());
-    replacePeerAddresses(*files, plan, *peer, node);
-    NodePlan nodeWithoutPeer = node;
-    nodeWithoutPeer.templateNodeId.clear();
-    Result<NodeChanges> changes =
-        computeChanges(profile, plan, nodeWithoutPeer, secrets, PeerOverlayPack(*files, stock));
+    replaceTemplateNodeAddresses(*files, plan, *templateNode, node);
+    NodePlan nodeWithoutTemplate = node;
+    nodeWithoutTemplate.templateNodeId.clear();
+    Result<NodeChanges> changes = computeChanges(profile, plan, nodeWithoutTemplate, secrets,
+                                                 TemplateNodeOverlay(*files, originalPack));
     if (!changes)
         return changes;
     for (const auto &[path, bytes] : files->files.asKeyValueRange()) {
-        if (const Result<> addResult = addPeerFile(path, bytes, stock, peer->id, *changes);
+        if (const Result<> addResult =
+                addTemplateNodeFile(path, bytes, originalPack, templateNode->id, *changes);
             !addResult)
             return tl::unexpected(addResult.error());
     }
-    if (peer->roles != node.roles)
+    if (templateNode->roles != node.roles)
         changes->notes.append(Text::tr("%1 is not copied, because %2 has other roles")
-                                  .arg(profile.launcher, peer->id));
-    for (const QString &path : uncopiedKeystores(profile, *files))
+                                  .arg(profile.launcher, templateNode->id));
+    for (const QString &path : keystoresToCopyByHand(profile, *files))
         changes->notes.append(
-            Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer->id));
+            Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, templateNode->id));
     if (!files->hasSecrets)
         changes->refusalReason =
             Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "
                      "snapshot with snapshot.sh --with-secrets")
-                .arg(node.id, peer->id);
+                .arg(node.id, templateNode->id);
     return changes;
 }
 

@@ -10,12 +10,12 @@ namespace {
 /// Returns the value stored under `alias`, including any brackets, or an empty string.
 QString storedPasswordEntry(const SourceText &source, const QString &alias)
 {
-    QString text;
-    for (const Property &entry : propertiesOf(source)) {
-        if (entry.key == alias)
-            text = entry.value;
+    QString storedPassword;
+    for (const Property &property : propertiesOf(source)) {
+        if (property.key == alias)
+            storedPassword = property.value;
     }
-    return text;
+    return storedPassword;
 }
 
 /// Fails for a password that ciphertool.sh cannot encrypt. The tool reads only up to the first
@@ -42,31 +42,32 @@ Result<QList<TextEdit>> planCipherTextEdit(const SourceText &source, const EditO
         return QList<TextEdit>();
     if (const Result<> passwordCheck = checkPasswordIsEncryptable(source, op); !passwordCheck)
         return tl::unexpected(passwordCheck.error());
-    EditOp bracketedOp = op;
-    bracketedOp.value = u'[' + op.value + u']';
-    return planPropertiesEdit(source, bracketedOp);
+    EditOp editWithBracketedPassword = op;
+    editWithBracketedPassword.value = u'[' + op.value + u']';
+    return planPropertiesEdit(source, editWithBracketedPassword);
 }
 
 Result<QString> currentCipherText(const SourceText &source, const EditOp &op)
 {
-    const QString text = storedPasswordEntry(source, op.location);
-    const qsizetype openingBracket = text.indexOf(u'[');
-    const qsizetype closingBracket = text.indexOf(u']', openingBracket + 1);
-    return openingBracket < 0 || closingBracket < 0
-               ? text
-               : text.sliced(openingBracket + 1, closingBracket - openingBracket - 1);
+    const QString storedPassword = storedPasswordEntry(source, op.location);
+    const qsizetype openingBracketIndex = storedPassword.indexOf(u'[');
+    const qsizetype closingBracketIndex = storedPassword.indexOf(u']', openingBracketIndex + 1);
+    return openingBracketIndex < 0 || closingBracketIndex < 0
+               ? storedPassword
+               : storedPassword.sliced(openingBracketIndex + 1,
+                                       closingBracketIndex - openingBracketIndex - 1);
 }
 
 bool isEncrypted(const SourceText &source, const QString &alias)
 {
-    const QString text = storedPasswordEntry(source, alias);
-    return !text.isEmpty() && !text.contains(u'[');
+    const QString storedPassword = storedPasswordEntry(source, alias);
+    return !storedPassword.isEmpty() && !storedPassword.contains(u'[');
 }
 
 bool isEncrypted(const SourceText &source)
 {
-    return std::ranges::any_of(propertiesOf(source), [&source](const Property &entry) {
-        return isEncrypted(source, entry.key);
+    return std::ranges::any_of(propertiesOf(source), [&source](const Property &property) {
+        return isEncrypted(source, property.key);
     });
 }
 

@@ -52,8 +52,8 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
 Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     if (op.defaultValue == op.value) {
-        const Result<QString> current = currentValue(kind, source, op);
-        if (current && current->isEmpty())
+        const Result<QString> existingValue = currentValue(kind, source, op);
+        if (existingValue && existingValue->isEmpty())
             return QList<TextEdit>();
     }
     return editorFor(kind).planEdit(source, op);

@@ -37,24 +37,25 @@ public:
     LogicalLine next()
     {
         LogicalLine line;
-        bool isContinued = false;
+        bool isContinuationLine = false;
         while (!atEnd()) {
             const qsizetype begin = m_position;
             skipSpace();
-            const bool isComment = !isContinued && !atEnd() &&
+            const bool isComment = !isContinuationLine && !atEnd() &&
                                    (m_text[m_position] == u'#' || m_text[m_position] == u'!');
             if (isComment)
-                m_comments.append({begin, physicalLineEnd()});
-            const bool shouldContinue = takeLine(isComment ? nullptr : &line) && !isComment;
-            if (!shouldContinue && !line.offsets.isEmpty())
+                m_commentSpans.append({begin, physicalLineEnd()});
+            const bool continuesOnNextLine =
+                consumePhysicalLine(isComment ? nullptr : &line) && !isComment;
+            if (!continuesOnNextLine && !line.offsets.isEmpty())
                 break;
-            isContinued = shouldContinue;
+            isContinuationLine = continuesOnNextLine;
         }
         return line;
     }
 
     /// Returns the spans of the comment lines read so far, without their line breaks.
-    const QList<TextSpan> &comments() const { return m_comments; }
+    const QList<TextSpan> &comments() const { return m_commentSpans; }
 
 private:
     void skipSpace()
@@ -72,7 +73,7 @@ private:
 
     /// Consumes the rest of the physical line and appends it to `line`, unless that is null.
     /// Returns true if a trailing backslash continues the line.
-    bool takeLine(LogicalLine *line)
+    bool consumePhysicalLine(LogicalLine *line)
     {
         bool isEscaped = false;
         for (; !atEnd() && !isLineEnd(m_text[m_position]); ++m_position) {
@@ -96,7 +97,7 @@ private:
 
     QStringView m_text;
     qsizetype m_position = 0;
-    QList<TextSpan> m_comments;
+    QList<TextSpan> m_commentSpans;
 };
 
 /// Returns the character that the escape sequence of a backslash and `c` represents.
@@ -116,7 +117,7 @@ QChar unescapedCharacter(QChar c)
     }
 }
 
-QString unescaped(QStringView text)
+QString unescapedPropertyText(QStringView text)
 {
     QString result;
     for (qsizetype i = 0; i < text.size(); ++i) {
@@ -154,8 +155,8 @@ Property parseProperty(const LogicalLine &line)
         ++valueBegin;
     }
     Property property;
-    property.key = unescaped(text.first(keyEnd));
-    property.value = unescaped(text.sliced(valueBegin));
+    property.key = unescapedPropertyText(text.first(keyEnd));
+    property.value = unescapedPropertyText(text.sliced(valueBegin));
     property.separator = text.sliced(keyEnd, valueBegin - keyEnd).toString();
     property.begin = line.offsets.first();
     const qsizetype lastCharacterEnd = line.offsets.last() + 1;
@@ -194,10 +195,10 @@ QString escapedValue(QStringView value, QStringView separator)
     const bool hasDelimiter = separator.contains(u'=') || separator.contains(u':');
     QString text;
     for (qsizetype i = 0; i < value.size(); ++i) {
-        const bool looksLikeSeparator =
+        const bool startsWithSeparatorCharacter =
             i == 0 &&
             (value[i] == u' ' || (!hasDelimiter && (value[i] == u'=' || value[i] == u':')));
-        text += looksLikeSeparator ? u"\\"_s + value[i] : escapedCharacter(value[i]);
+        text += startsWithSeparatorCharacter ? u"\\"_s + value[i] : escapedCharacter(value[i]);
     }
     return text;
 }
@@ -237,8 +238,8 @@ tl::unexpected<Error> duplicateKeyError(const SourceText &source, const QList<Pr
 }
 
 /// Returns the edit that sets a key that is not commented out. Fails if the key is duplicated.
-Result<QList<TextEdit>> setExistingKey(const SourceText &source, const QList<Property> &matches,
-                                       const EditOp &op)
+Result<QList<TextEdit>> planExistingKeyEdit(const SourceText &source,
+                                            const QList<Property> &matches, const EditOp &op)
 {
     if (matches.size() > 1)
         return duplicateKeyError(source, matches);
@@ -329,7 +330,7 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
     const QList<Property> properties = propertiesOf(source);
     const QList<Property> matches = propertiesWithKey(properties, op.location);
     if (!matches.isEmpty())
-        return setExistingKey(source, matches, op);
+        return planExistingKeyEdit(source, matches, op);
     if (op.verb == EditVerb::Uncomment)
         return uncommentProperty(source, properties, op);
     return fail(Text::tr("the key %1 is missing").arg(op.location), source.file());

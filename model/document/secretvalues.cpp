@@ -23,15 +23,18 @@ const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s,
 /// the regular expressions.
 bool mayHoldSecret(QStringView text)
 {
-    constexpr auto trigramCode = [](std::string_view part) {
-        return quint32(part[0] << 16 | part[1] << 8 | part[2]);
+    constexpr auto packThreeLetters = [](std::string_view letters) {
+        return quint32(letters[0] << 16 | letters[1] << 8 | letters[2]);
     };
-    quint32 trigram = 0; // The last three characters, in lower case.
+    quint32 lastThreeCharacters = 0; // The last three characters, in lower case.
     for (const QChar c : text) {
-        trigram = (trigram << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (trigram == trigramCode("pas") || trigram == trigramCode("pwd") ||
-            trigram == trigramCode("sec") || trigram == trigramCode("tok") ||
-            trigram == trigramCode("key") || trigram == trigramCode("cre"))
+        lastThreeCharacters = (lastThreeCharacters << 8 | (c.cell() | 0x20)) & 0xffffff;
+        if (lastThreeCharacters == packThreeLetters("pas") ||
+            lastThreeCharacters == packThreeLetters("pwd") ||
+            lastThreeCharacters == packThreeLetters("sec") ||
+            lastThreeCharacters == packThreeLetters("tok") ||
+            lastThreeCharacters == packThreeLetters("key") ||
+            lastThreeCharacters == packThreeLetters("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
@@ -41,36 +44,38 @@ bool mayHoldSecret(QStringView text)
 /// group "value" is the secret.
 QStringList secretPatternTexts()
 {
-    const QString name = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
-    const QString text = uR"((?=\s*[^\s<])[^<]+)"_s;
-    const QString quotedValue = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
+    const QString secretNameGroup = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
+    const QString elementTextPattern = uR"((?=\s*[^\s<])[^<]+)"_s;
+    const QString quotedValuePattern = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
     // Matches a start tag such as <Property name="password"> up to the end of the element name.
-    const QString namedPropertyTag =
+    const QString namedPropertyTagPattern =
         uR"(<[\w:.-]+(?=\s[^<>]*(?:name|key|id)\s*=\s*["'](?<name>[^"'<>]*)"_s +
         kSecretNamePattern + uR"()["']))"_s;
     return {
         // Matches element text: <SvnPassword>value</SvnPassword>, with or without attributes.
-        u"<(?:!--)?"_s + name + uR"((?:\s[^<>]*)?(?<!/)>(?<value><!\[CDATA\[.*?(?:\]\]>|\z)|)"_s +
-            text + u')',
+        u"<(?:!--)?"_s + secretNameGroup +
+            uR"((?:\s[^<>]*)?(?<!/)>(?<value><!\[CDATA\[.*?(?:\]\]>|\z)|)"_s + elementTextPattern +
+            u')',
         // Matches the text of a named property: <Property name="password">value</Property>
-        namedPropertyTag + uR"([^<>]*(?<!/)>(?<value>)"_s + text + u')',
+        namedPropertyTagPattern + uR"([^<>]*(?<!/)>(?<value>)"_s + elementTextPattern + u')',
         // Matches a value attribute: <property name="password" value="value"/>
-        namedPropertyTag + uR"([^<>]*?\bvalue)"_s + quotedValue,
+        namedPropertyTagPattern + uR"([^<>]*?\bvalue)"_s + quotedValuePattern,
         // Matches a password attribute: keystorePass="value" or password='value'
-        uR"(\b)"_s + name + quotedValue,
+        uR"(\b)"_s + secretNameGroup + quotedValuePattern,
         // Matches a parameter: jdbc:...?user=x&password=value or <properties>password=value
-        u"[?&;>(,]"_s + name + uR"(=(?<value>[^&;<>"'\s]+))"_s,
+        u"[?&;>(,]"_s + secretNameGroup + uR"(=(?<value>[^&;<>"'\s]+))"_s,
         // Matches the password in a URL: http://user:value@host
         uR"(://[^\s/:@"'<>]*:(?<value>[^\s/"'<>]+)@)"_s,
         // Matches the password in an Oracle JDBC URL: jdbc:oracle:thin:user/value@host
         uR"(jdbc:oracle:\w+:[^\s/@"'<>]+/(?<value>[^\s"'<>@]+)@)"_s,
         // Matches a Java system property: -Djavax.net.ssl.keystorePassword=value
-        u"-D"_s + name + uR"(=(?<value>[^\s"'<>]+))"_s,
+        u"-D"_s + secretNameGroup + uR"(=(?<value>[^\s"'<>]+))"_s,
         // Matches an assignment in a properties file or script: some.password = value
-        uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + name +
+        uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + secretNameGroup +
             uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
         // Matches a space-separated entry in a Spark configuration file: some.password value
-        uR"(^[ \t#!]*(?=[\w-]+\.))"_s + name + uR"([ \t]+(?<value>[^\s"'<=:][^\r\n]*))"_s,
+        uR"(^[ \t#!]*(?=[\w-]+\.))"_s + secretNameGroup +
+            uR"([ \t]+(?<value>[^\s"'<=:][^\r\n]*))"_s,
         // Matches an entry in Secure Vault's cipher-text.properties: any.alias=[value]
         uR"(^[ \t#!]*(?<name>[\w.-]+)[ \t]*[=:][ \t]*\[(?<value>[^\s"'\]][^\r\n]*)\]\s*?$)"_s,
         // Matches prose in an XML comment: <!-- the old password was value -->. Any following word
@@ -103,50 +108,52 @@ QString withPasswordsMasked(const QString &text)
     QString maskedText = text;
     for (const QRegularExpression &pattern : secretPatterns()) {
         QString result;
-        qsizetype copiedUpTo = 0;
+        qsizetype unprocessedTextOffset = 0;
         for (const QRegularExpressionMatch &match : pattern.globalMatch(maskedText)) {
             const qsizetype lineBreakCount = match.capturedView(u"value").count(u'\n');
-            result +=
-                QStringView(maskedText).mid(copiedUpTo, match.capturedStart(u"value") - copiedUpTo);
+            result += QStringView(maskedText)
+                          .mid(unprocessedTextOffset,
+                               match.capturedStart(u"value") - unprocessedTextOffset);
             result += kMaskedPassword + QString(lineBreakCount, u'\n');
-            copiedUpTo = match.capturedEnd(u"value");
+            unprocessedTextOffset = match.capturedEnd(u"value");
         }
-        maskedText = result + maskedText.mid(copiedUpTo);
+        maskedText = result + maskedText.mid(unprocessedTextOffset);
     }
     return maskedText;
 }
 
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 {
-    // The range may begin inside a multi-line password, which can only be recognized by its XML
-    // start tag. Masking therefore starts at the preceding tag; CDATA openers do not count as tags.
+    // Start masking at the XML tag before the range. The range may begin inside a multi-line
+    // password, and only the start tag identifies that text as a password.
     qsizetype tagOffset = begin;
     do
         tagOffset = tagOffset > 0 ? text.lastIndexOf(u'<', tagOffset - 1) : -1;
     while (tagOffset > 0 && text.sliced(tagOffset).startsWith("<![CDATA["_L1));
-    const qsizetype maskBegin = tagOffset < 0 ? begin : tagOffset;
+    const qsizetype maskingStartOffset = tagOffset < 0 ? begin : tagOffset;
     const QString maskedText =
-        withPasswordsMasked(text.sliced(maskBegin, end - maskBegin).toString());
-    qsizetype rangeOffset = 0;
-    for (auto lineBreakCount = text.sliced(maskBegin, begin - maskBegin).count(u'\n');
+        withPasswordsMasked(text.sliced(maskingStartOffset, end - maskingStartOffset).toString());
+    qsizetype rangeBeginInMaskedText = 0;
+    for (auto lineBreakCount =
+             text.sliced(maskingStartOffset, begin - maskingStartOffset).count(u'\n');
          lineBreakCount > 0; --lineBreakCount)
-        rangeOffset = maskedText.indexOf(u'\n', rangeOffset) + 1;
-    return maskedText.sliced(rangeOffset);
+        rangeBeginInMaskedText = maskedText.indexOf(u'\n', rangeBeginInMaskedText) + 1;
+    return maskedText.sliced(rangeBeginInMaskedText);
 }
 
 bool isSecretName(const QString &name)
 {
-    static const QRegularExpression secret(u"^[\\w.-]*"_s + kSecretNamePattern + u'$',
-                                           QRegularExpression::CaseInsensitiveOption);
-    return secret.match(name).hasMatch();
+    static const QRegularExpression secretNameRegex(u"^[\\w.-]*"_s + kSecretNamePattern + u'$',
+                                                    QRegularExpression::CaseInsensitiveOption);
+    return secretNameRegex.match(name).hasMatch();
 }
 
 QStringList secretNamesIn(const QByteArray &file)
 {
-    static const QRegularExpression comment(u"<!--.*?-->|^[ \\t]*#[^\\r\\n]*"_s,
-                                            QRegularExpression::MultilineOption |
-                                                QRegularExpression::DotMatchesEverythingOption);
-    const QString text = QString::fromUtf8(file).remove(comment);
+    static const QRegularExpression commentRegex(
+        u"<!--.*?-->|^[ \\t]*#[^\\r\\n]*"_s,
+        QRegularExpression::MultilineOption | QRegularExpression::DotMatchesEverythingOption);
+    const QString text = QString::fromUtf8(file).remove(commentRegex);
     QStringList names;
     for (const QRegularExpression &pattern : secretPatterns()) {
         for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {

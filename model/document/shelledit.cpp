@@ -24,7 +24,7 @@ struct ShellSetting {
     ShellWord value;
     /// True if `valueSpan` covers the whole shell word, as in the quoted "-Dname=value". A
     /// replacement must then include the option's name.
-    bool isWholeWord = false;
+    bool spanIncludesOptionName = false;
 };
 
 tl::unexpected<Error> duplicateSettingError(const SourceText &source, const QString &name,
@@ -43,10 +43,11 @@ bool isContinuation(QStringView text, qsizetype begin)
     const qsizetype previousLineBegin = lineBegin(text, begin - 1);
     if (text.sliced(previousLineBegin).trimmed().startsWith(u'#'))
         return false;
-    qsizetype backslashes = 0;
-    while (begin - 2 - backslashes >= previousLineBegin && text[begin - 2 - backslashes] == u'\\')
-        ++backslashes;
-    return backslashes % 2 == 1;
+    qsizetype backslashCount = 0;
+    while (begin - 2 - backslashCount >= previousLineBegin &&
+           text[begin - 2 - backslashCount] == u'\\')
+        ++backslashCount;
+    return backslashCount % 2 == 1;
 }
 
 /// Parses the line at `begin` as an assignment to the variable `name`. Returns nullopt unless the
@@ -65,9 +66,9 @@ std::optional<ShellSetting> parseAssignmentAt(QStringView text, qsizetype begin,
     const std::optional<ShellWord> value = shellWordAt(text, offset + 1);
     if (!value)
         return std::nullopt;
-    const QStringView rest =
+    const QStringView textAfterValue =
         text.sliced(value->span.end, lineEnd(text, value->span.end) - value->span.end).trimmed();
-    if (!rest.isEmpty() && !rest.startsWith(u'#'))
+    if (!textAfterValue.isEmpty() && !textAfterValue.startsWith(u'#'))
         return std::nullopt;
     return ShellSetting{value->span, *value, false};
 }
@@ -76,22 +77,22 @@ std::optional<ShellSetting> parseAssignmentAt(QStringView text, qsizetype begin,
 /// name is invalid or is assigned more than once.
 Result<std::optional<ShellSetting>> findVariable(const SourceText &source, const QString &name)
 {
-    static const QRegularExpression variable(u"\\A(export )?[A-Za-z_][A-Za-z0-9_]*\\z"_s);
-    if (!variable.match(name).hasMatch())
+    static const QRegularExpression variableNameRegex(u"\\A(export )?[A-Za-z_][A-Za-z0-9_]*\\z"_s);
+    if (!variableNameRegex.match(name).hasMatch())
         return fail(Text::tr("%1 is not a valid variable name").arg(name), source.file());
     const bool allowsExportPrefix = !name.startsWith("export "_L1);
     const QStringView text = source.text();
-    QList<ShellSetting> candidates;
+    QList<ShellSetting> matchingSettings;
     QList<qsizetype> offsets;
     for (qsizetype begin = 0; begin < text.size(); begin = nextLine(text, begin)) {
         if (const auto setting = parseAssignmentAt(text, begin, name, allowsExportPrefix)) {
-            candidates.append(*setting);
+            matchingSettings.append(*setting);
             offsets.append(begin);
         }
     }
-    if (candidates.size() > 1)
+    if (matchingSettings.size() > 1)
         return duplicateSettingError(source, name, offsets);
-    return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
+    return matchingSettings.isEmpty() ? std::nullopt : std::optional(matchingSettings.first());
 }
 
 /// The command that starts the server in a start script: java, its options and the main class.
@@ -136,8 +137,8 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
         qsizetype end = nextLine(text, begin);
         while (end < text.size() && isContinuation(text, end))
             end = nextLine(text, end);
-        const QStringView lines = text.sliced(begin, end - begin);
-        if (!lines.trimmed().startsWith(u'#') && lines.contains(kMainClass)) {
+        const QStringView commandText = text.sliced(begin, end - begin);
+        if (!commandText.trimmed().startsWith(u'#') && commandText.contains(kMainClass)) {
             if (const auto command = parseJavaCommandAt(text.first(end), begin)) {
                 commands.append(*command);
                 offsets.append(command->mainClass.span.begin);
@@ -161,7 +162,7 @@ ShellSetting parseJavaOption(QStringView text, const ShellWord &word, const QStr
     setting.value.text = word.text.sliced(std::min(prefix.size(), word.text.size()));
     if (text.sliced(word.span.begin).startsWith(prefix)) {
         setting.valueSpan.begin += prefix.size();
-        setting.isWholeWord = false;
+        setting.spanIncludesOptionName = false;
     }
     return setting;
 }
@@ -169,23 +170,23 @@ ShellSetting parseJavaOption(QStringView text, const ShellWord &word, const QStr
 Result<std::optional<ShellSetting>> findJavaOption(const SourceText &source,
                                                    const JavaCommand &command, const QString &name)
 {
-    QList<ShellSetting> candidates;
+    QList<ShellSetting> matchingSettings;
     QList<qsizetype> offsets;
     for (const ShellWord &word : command.options) {
         if (word.text != name && !word.text.startsWith(name + u'='))
             continue;
-        candidates.append(parseJavaOption(source.text(), word, name));
+        matchingSettings.append(parseJavaOption(source.text(), word, name));
         offsets.append(word.span.begin);
     }
-    if (candidates.size() > 1)
+    if (matchingSettings.size() > 1)
         return duplicateSettingError(source, name, offsets);
-    return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
+    return matchingSettings.isEmpty() ? std::nullopt : std::optional(matchingSettings.first());
 }
 
 QString quotedWhereNeeded(const QString &value)
 {
-    static const QRegularExpression safeCharacters(u"\\A[A-Za-z0-9_./:,=@%+-]*\\z"_s);
-    return safeCharacters.match(value).hasMatch() ? value : quotedForShell(value);
+    static const QRegularExpression needsNoQuotesRegex(u"\\A[A-Za-z0-9_./:,=@%+-]*\\z"_s);
+    return needsNoQuotesRegex.match(value).hasMatch() ? value : quotedForShell(value);
 }
 
 /// Returns the edit that inserts `option` before the main class. The option gets its own line if
@@ -212,29 +213,32 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
                                          const QString &option)
 {
     const QString text = source.text().toString();
-    static const QRegularExpression size(u"\\G[0-9]+[kKmMgG]?(?=[\"']?(\\s|;|\\z))"_s);
-    static const QRegularExpression variable(uR"(\$\{?(\w+))"_s);
-    QList<qsizetype> candidates;
+    static const QRegularExpression heapSizeRegex(u"\\G[0-9]+[kKmMgG]?(?=[\"']?(\\s|;|\\z))"_s);
+    static const QRegularExpression variableReferenceRegex(uR"(\$\{?(\w+))"_s);
+    QList<qsizetype> heapSizeOffsets;
     for (const ShellWord &word : command.options) {
         const QString wordText = text.sliced(word.span.begin, word.span.end - word.span.begin);
         if (wordText.contains(option))
-            candidates = {word.span.begin + wordText.indexOf(option) + option.size()};
-        const QString name = variable.match(wordText).captured(1);
+            heapSizeOffsets = {word.span.begin + wordText.indexOf(option) + option.size()};
+        const QString name = variableReferenceRegex.match(wordText).captured(1);
         // Skip words without a variable, and options such as -Dname=$VALUE.
         if (name.isEmpty() || wordText.startsWith(u'-'))
             continue;
         const QRegularExpression assignmentPattern(
             uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
             QRegularExpression::MultilineOption);
-        QList<qsizetype> offsetsInVariable;
+        QList<qsizetype> heapSizeOffsetsInVariable;
         for (const QRegularExpressionMatch &match : assignmentPattern.globalMatch(text))
-            offsetsInVariable.append(match.capturedEnd());
-        candidates = offsetsInVariable.isEmpty() ? candidates : offsetsInVariable;
+            heapSizeOffsetsInVariable.append(match.capturedEnd());
+        heapSizeOffsets =
+            heapSizeOffsetsInVariable.isEmpty() ? heapSizeOffsets : heapSizeOffsetsInVariable;
     }
-    const QRegularExpressionMatch value =
-        candidates.size() == 1 ? size.match(text, candidates.first()) : QRegularExpressionMatch();
-    return value.hasMatch() ? std::optional(TextSpan{value.capturedStart(), value.capturedEnd()})
-                            : std::nullopt;
+    const QRegularExpressionMatch heapSizeMatch =
+        heapSizeOffsets.size() == 1 ? heapSizeRegex.match(text, heapSizeOffsets.first())
+                                    : QRegularExpressionMatch();
+    return heapSizeMatch.hasMatch()
+               ? std::optional(TextSpan{heapSizeMatch.capturedStart(), heapSizeMatch.capturedEnd()})
+               : std::nullopt;
 }
 
 QString textAt(const SourceText &source, const std::optional<TextSpan> &span)
@@ -249,8 +253,8 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    const std::optional<TextSpan> value = findHeapSizeSpan(source, *command, op.location);
-    if (value && textAt(source, value) == op.value)
+    const std::optional<TextSpan> maxHeapSpan = findHeapSizeSpan(source, *command, op.location);
+    if (maxHeapSpan && textAt(source, maxHeapSpan) == op.value)
         return QList<TextEdit>();
     if (heapSizeInMegabytes(op.value) == 0)
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
@@ -265,16 +269,17 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
         return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
                         .arg(u"-Xms"_s + textAt(source, initialHeapSpan)),
                     source.file(), source.lineAt(initialHeapSpan->begin));
-    return QList<TextEdit>{value ? TextEdit{*value, op.value}
-                                 : insertOptionEdit(source, *command, op.location + op.value)};
+    return QList<TextEdit>{maxHeapSpan
+                               ? TextEdit{*maxHeapSpan, op.value}
+                               : insertOptionEdit(source, *command, op.location + op.value)};
 }
 
 Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditOp &op)
 {
     if (op.location == kHeapOption)
         return planHeapSizeEdit(source, op);
-    static const QRegularExpression option(u"\\A-D[A-Za-z0-9_.-]+\\z"_s);
-    if (!option.match(op.location).hasMatch())
+    static const QRegularExpression systemPropertyRegex(u"\\A-D[A-Za-z0-9_.-]+\\z"_s);
+    if (!systemPropertyRegex.match(op.location).hasMatch())
         return fail(Text::tr("%1 is not a valid Java option; use the form -Dname").arg(op.location),
                     source.file());
     const Result<JavaCommand> command = findJavaCommand(source);
@@ -286,11 +291,12 @@ Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditO
     const QString wordText = op.location + u'=' + quotedWhereNeeded(op.value);
     if (!*setting)
         return QList<TextEdit>{insertOptionEdit(source, *command, wordText)};
-    const ShellSetting &existing = **setting;
-    if (existing.value.isLiteral && existing.value.text == op.value)
+    const ShellSetting &existingSetting = **setting;
+    if (existingSetting.value.isLiteral && existingSetting.value.text == op.value)
         return QList<TextEdit>();
-    return QList<TextEdit>{
-        {existing.valueSpan, existing.isWholeWord ? wordText : quotedWhereNeeded(op.value)}};
+    return QList<TextEdit>{{existingSetting.valueSpan, existingSetting.spanIncludesOptionName
+                                                           ? wordText
+                                                           : quotedWhereNeeded(op.value)}};
 }
 
 Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp &op)
@@ -300,13 +306,13 @@ Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp 
         return tl::unexpected(setting.error());
     if (!*setting)
         return fail(Text::tr("the line %1= is missing").arg(op.location), source.file());
-    const ShellSetting &existing = **setting;
-    if (existing.value.isLiteral && existing.value.text == op.value)
+    const ShellSetting &existingSetting = **setting;
+    if (existingSetting.value.isLiteral && existingSetting.value.text == op.value)
         return QList<TextEdit>();
-    return QList<TextEdit>{{existing.valueSpan, quotedForShell(op.value)}};
+    return QList<TextEdit>{{existingSetting.valueSpan, quotedForShell(op.value)}};
 }
 
-Result<QList<TextEdit>> planUnverifiedEdit(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> planShellEditWithoutCheck(const SourceText &source, const EditOp &op)
 {
     switch (op.verb) {
     case EditVerb::Set:
@@ -321,16 +327,16 @@ Result<QList<TextEdit>> planUnverifiedEdit(const SourceText &source, const EditO
     return fail(Text::tr("a shell script supports only variables and Java options"), source.file());
 }
 
-/// Returns `edits` if applying them really sets the requested value, and fails otherwise. This
-/// check is needed because scripts are read line by line, which misses quotes that span several
-/// lines.
+/// Applies `edits` to a copy of the script, and returns them if the copy has the requested value.
+/// Fails otherwise. An edit can go wrong if a quoted string spans several lines, because the script
+/// is parsed line by line.
 Result<QList<TextEdit>> verifyEdits(const SourceText &source, const EditOp &op,
                                     const QList<TextEdit> &edits)
 {
     const Result<SourceText> editedScript = source.withEdits(edits);
     if (!editedScript)
         return tl::unexpected(editedScript.error());
-    const Result<QList<TextEdit>> remainingEdits = planUnverifiedEdit(*editedScript, op);
+    const Result<QList<TextEdit>> remainingEdits = planShellEditWithoutCheck(*editedScript, op);
     if (remainingEdits && remainingEdits->isEmpty())
         return edits;
     return fail(Text::tr("the quotes around %1 do not match").arg(op.location), source.file(),
@@ -349,23 +355,23 @@ Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op
     if (op.value.contains(u'\n') || op.value.contains(u'\r') || op.value.contains(QChar()))
         return fail(Text::tr("the new value of %1 contains a line break").arg(op.location),
                     source.file());
-    const Result<QList<TextEdit>> edits = planUnverifiedEdit(source, op);
+    const Result<QList<TextEdit>> edits = planShellEditWithoutCheck(source, op);
     return edits && !edits->isEmpty() ? verifyEdits(source, op, *edits) : edits;
 }
 
 Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
 {
-    const auto valueOf = [](const std::optional<ShellSetting> &setting) {
+    const auto settingTextOrEmpty = [](const std::optional<ShellSetting> &setting) {
         return setting ? setting->value.text : QString();
     };
     if (op.verb != EditVerb::JavaOption)
-        return findVariable(source, op.location).map(valueOf);
+        return findVariable(source, op.location).map(settingTextOrEmpty);
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
     if (op.location == kHeapOption)
         return textAt(source, findHeapSizeSpan(source, *command, op.location));
-    return findJavaOption(source, *command, op.location).map(valueOf);
+    return findJavaOption(source, *command, op.location).map(settingTextOrEmpty);
 }
 
 } // namespace das

@@ -6,8 +6,8 @@ namespace das {
 
 namespace {
 
-/// Parses one shell word. The member functions that return bool, such as takeSingleQuoted(), return
-/// false if a quote or bracket is not closed.
+/// Parses one shell word. The member functions that return bool, such as consumeSingleQuotedText(),
+/// return false if a quote or bracket is not closed.
 class WordReader {
 public:
     WordReader(QStringView text, qsizetype offset) : m_text(text), m_position(offset) {}
@@ -16,15 +16,15 @@ public:
     {
         ShellWord word;
         word.span.begin = m_position;
-        bool isClosed = true;
+        bool areQuotesBalanced = true;
         word.span.end = m_position;
-        while (isClosed && m_position < m_text.size() && !endsWord(m_text[m_position])) {
+        while (areQuotesBalanced && m_position < m_text.size() && !endsWord(m_text[m_position])) {
             const bool isLineContinuation = m_text.sliced(m_position).startsWith("\\\n"_L1);
-            isClosed = takeWordSegment(word);
+            areQuotesBalanced = consumeWordSegment(word);
             if (!isLineContinuation)
                 word.span.end = m_position;
         }
-        if (!isClosed)
+        if (!areQuotesBalanced)
             return std::nullopt;
         return word;
     }
@@ -36,26 +36,26 @@ private:
                c == u'<' || c == u'>' || c == u'(' || c == u')';
     }
 
-    bool takeWordSegment(ShellWord &word)
+    bool consumeWordSegment(ShellWord &word)
     {
         switch (m_text[m_position].unicode()) {
         case u'\'':
-            return takeSingleQuoted(word);
+            return consumeSingleQuotedText(word);
         case u'"':
-            return takeDoubleQuoted(word);
+            return consumeDoubleQuotedText(word);
         case u'\\':
-            takeEscape(word);
+            consumeBackslashEscape(word);
             return true;
         case u'$':
         case u'`':
-            return takeExpansion(word);
+            return consumeShellExpansion(word);
         default:
             word.text += m_text[m_position++];
             return true;
         }
     }
 
-    bool takeSingleQuoted(ShellWord &word)
+    bool consumeSingleQuotedText(ShellWord &word)
     {
         const qsizetype end = m_text.indexOf(u'\'', m_position + 1);
         if (end < 0)
@@ -65,16 +65,17 @@ private:
         return true;
     }
 
-    bool takeDoubleQuoted(ShellWord &word)
+    bool consumeDoubleQuotedText(ShellWord &word)
     {
         ++m_position;
         while (m_position < m_text.size() && m_text[m_position] != u'"') {
             const QChar c = m_text[m_position];
-            const QChar next = m_position + 1 < m_text.size() ? m_text[m_position + 1] : QChar();
-            if (c == u'\\' && u"$`\"\\\n"_s.contains(next)) {
-                takeEscape(word);
+            const QChar nextCharacter =
+                m_position + 1 < m_text.size() ? m_text[m_position + 1] : QChar();
+            if (c == u'\\' && u"$`\"\\\n"_s.contains(nextCharacter)) {
+                consumeBackslashEscape(word);
             } else if (c == u'$' || c == u'`') {
-                if (!takeExpansion(word))
+                if (!consumeShellExpansion(word))
                     return false;
             } else {
                 word.text += m_text[m_position++];
@@ -87,7 +88,7 @@ private:
     }
 
     /// Consumes a backslash and keeps the escaped character. An escaped line break is dropped.
-    void takeEscape(ShellWord &word)
+    void consumeBackslashEscape(ShellWord &word)
     {
         if (m_position + 1 < m_text.size() && m_text[m_position + 1] != u'\n')
             word.text += m_text[m_position + 1];
@@ -96,13 +97,14 @@ private:
 
     /// Copies a command substitution or `${...}` into the word without evaluating it. For a plain
     /// `$name`, only the dollar sign is consumed here.
-    bool takeExpansion(ShellWord &word)
+    bool consumeShellExpansion(ShellWord &word)
     {
         const qsizetype begin = m_position;
-        const QChar next = m_position + 1 < m_text.size() ? m_text[m_position + 1] : QChar();
+        const QChar nextCharacter =
+            m_position + 1 < m_text.size() ? m_text[m_position + 1] : QChar();
         if (m_text[m_position] == u'`')
             m_position = m_text.indexOf(u'`', m_position + 1);
-        else if (next == u'(' || next == u'{')
+        else if (nextCharacter == u'(' || nextCharacter == u'{')
             m_position = findClosingBracket(m_position + 1);
         if (m_position < 0)
             return false;
@@ -114,12 +116,12 @@ private:
 
     qsizetype findClosingBracket(qsizetype openingOffset) const
     {
-        const QChar open = m_text[openingOffset];
-        const QChar close = open == u'(' ? u')' : u'}';
-        int depth = 0;
+        const QChar openingBracket = m_text[openingOffset];
+        const QChar closingBracket = openingBracket == u'(' ? u')' : u'}';
+        int bracketDepth = 0;
         for (qsizetype i = openingOffset; i < m_text.size(); ++i) {
-            depth += m_text[i] == open ? 1 : m_text[i] == close ? -1 : 0;
-            if (depth == 0)
+            bracketDepth += m_text[i] == openingBracket ? 1 : m_text[i] == closingBracket ? -1 : 0;
+            if (bracketDepth == 0)
                 return i;
         }
         return -1;

@@ -28,7 +28,7 @@ std::optional<QStringConverter::Encoding> encodingNamed(const QByteArray &name,
     return isByteOrderUnspecified && bomEncoding ? bomEncoding : declaredEncoding;
 }
 
-QByteArray encoded(QStringView text, const QByteArray &encoding)
+QByteArray encodeText(QStringView text, const QByteArray &encoding)
 {
     QStringEncoder encoder(encoding.constData(), QStringConverter::Flag::Stateless);
     return encoder(text);
@@ -77,13 +77,13 @@ bool SourceText::canEncode(QStringView text) const
     // text is decoded again and compared.
     QStringDecoder decoder(m_encoding.constData(), QStringConverter::Flag::Stateless |
                                                        QStringConverter::Flag::ConvertInitialBom);
-    return QString(decoder(encoded(text, m_encoding))) == text;
+    return QString(decoder(encodeText(text, m_encoding))) == text;
 }
 
 QByteArray SourceText::bytes() const
 {
-    return m_hasByteOrderMark ? encoded(QString(kByteOrderMark + m_text), m_encoding)
-                              : encoded(m_text, m_encoding);
+    return m_hasByteOrderMark ? encodeText(QString(kByteOrderMark + m_text), m_encoding)
+                              : encodeText(m_text, m_encoding);
 }
 
 Result<SourceText> SourceText::withEdits(QList<TextEdit> edits) const
@@ -96,21 +96,21 @@ Result<SourceText> SourceText::withEdits(QList<TextEdit> edits) const
         m_xmlIndex && edits.size() == 1 ? m_xmlIndex->withPendingEdit(edits.first()) : nullptr;
     result.m_text.clear();
     result.m_text.reserve(m_text.size());
-    qsizetype copiedUpTo = 0;
+    qsizetype previousEditEnd = 0;
     for (const TextEdit &edit : std::as_const(edits)) {
         const auto [begin, end] = edit.span;
-        if (begin < copiedUpTo || end < begin || end > m_text.size())
+        if (begin < previousEditEnd || end < begin || end > m_text.size())
             return fail(Text::tr("two edits overlap, or one is outside the text"), m_file,
                         lineAt(begin));
         if (!canEncode(edit.replacement))
             return fail(Text::tr("the encoding %1 does not support a character of the new text")
                             .arg(QString::fromLatin1(m_encoding)),
                         m_file, lineAt(begin));
-        result.m_text += text().sliced(copiedUpTo, begin - copiedUpTo);
+        result.m_text += text().sliced(previousEditEnd, begin - previousEditEnd);
         result.m_text += edit.replacement;
-        copiedUpTo = end;
+        previousEditEnd = end;
     }
-    result.m_text += text().sliced(copiedUpTo);
+    result.m_text += text().sliced(previousEditEnd);
     return result;
 }
 

@@ -11,16 +11,17 @@ qsizetype lineBegin(QStringView text, qsizetype offset)
 
 qsizetype lineEnd(QStringView text, qsizetype offset)
 {
-    const qsizetype lineFeed = text.indexOf(u'\n', offset);
-    if (lineFeed < 0)
+    const qsizetype lineFeedOffset = text.indexOf(u'\n', offset);
+    if (lineFeedOffset < 0)
         return text.size();
-    return lineFeed > offset && text[lineFeed - 1] == u'\r' ? lineFeed - 1 : lineFeed;
+    return lineFeedOffset > offset && text[lineFeedOffset - 1] == u'\r' ? lineFeedOffset - 1
+                                                                        : lineFeedOffset;
 }
 
 qsizetype nextLine(QStringView text, qsizetype offset)
 {
-    const qsizetype lineFeed = text.indexOf(u'\n', offset);
-    return lineFeed < 0 ? text.size() : lineFeed + 1;
+    const qsizetype lineFeedOffset = text.indexOf(u'\n', offset);
+    return lineFeedOffset < 0 ? text.size() : lineFeedOffset + 1;
 }
 
 QStringView indentationAt(QStringView text, qsizetype offset)

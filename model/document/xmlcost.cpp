@@ -8,7 +8,7 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxAttributes = 1000;
+constexpr int kMaxAttributesPerTag = 1000;
 
 /// Scans XML text for internal DTD subsets and tags with too many attributes. Element text cannot
 /// contain a raw `<`, so the scanner jumps from one `<` to the next.
@@ -20,16 +20,16 @@ public:
     {
         for (m_position = m_text.indexOf(u'<'); m_position >= 0;
              m_position = m_text.indexOf(u'<', m_position)) {
-            const QStringView rest = m_text.sliced(m_position);
+            const QStringView remainingText = m_text.sliced(m_position);
             Result<> checkResult;
-            if (rest.startsWith("<!--"_L1))
+            if (remainingText.startsWith("<!--"_L1))
                 skipPast("-->"_L1, 4);
-            else if (rest.startsWith("<![CDATA["_L1))
+            else if (remainingText.startsWith("<![CDATA["_L1))
                 skipPast("]]>"_L1, 9);
-            else if (rest.startsWith("<?"_L1))
+            else if (remainingText.startsWith("<?"_L1))
                 skipPast("?>"_L1, 2);
             else
-                checkResult = rest.startsWith("<!"_L1) ? checkDocumentType() : checkTag();
+                checkResult = remainingText.startsWith("<!"_L1) ? checkDocumentType() : checkTag();
             if (!checkResult)
                 return checkResult;
         }
@@ -37,10 +37,11 @@ public:
     }
 
 private:
-    void skipPast(QLatin1StringView end, qsizetype openerLength)
+    void skipPast(QLatin1StringView terminator, qsizetype openingMarkerLength)
     {
-        const qsizetype found = m_text.indexOf(end, m_position + openerLength);
-        m_position = found < 0 ? m_text.size() : found + end.size();
+        const qsizetype terminatorOffset =
+            m_text.indexOf(terminator, m_position + openingMarkerLength);
+        m_position = terminatorOffset < 0 ? m_text.size() : terminatorOffset + terminator.size();
     }
 
     /// Advances to the next unquoted `delimiter` or `>` and returns it, or a null character at the
@@ -53,8 +54,8 @@ private:
                 return c;
             if (c != u'"' && c != u'\'')
                 continue;
-            const qsizetype end = m_text.indexOf(c, m_position + 1);
-            m_position = end < 0 ? m_text.size() : end;
+            const qsizetype closingQuoteOffset = m_text.indexOf(c, m_position + 1);
+            m_position = closingQuoteOffset < 0 ? m_text.size() : closingQuoteOffset;
             ++m_quotedStringCount;
         }
         return {};
@@ -72,12 +73,12 @@ private:
     {
         const qsizetype begin = m_position;
         advanceToUnquoted(u'>');
-        if (m_quotedStringCount <= kMaxAttributes)
+        if (m_quotedStringCount <= kMaxAttributesPerTag)
             return {};
         m_position = begin;
         return errorAtPosition(
             Text::tr("contains a tag with more than %1 attributes, which is not supported")
-                .arg(kMaxAttributes));
+                .arg(kMaxAttributesPerTag));
     }
 
     tl::unexpected<Error> errorAtPosition(const QString &message) const

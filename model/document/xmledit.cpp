@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-QList<qsizetype> offsetsOf(const XmlFile &file, const QList<int> &elements)
+QList<qsizetype> startTagOffsets(const XmlFile &file, const QList<int> &elements)
 {
     QList<qsizetype> offsets;
     for (const int element : elements)
@@ -33,25 +33,26 @@ tl::unexpected<Error> ambiguousPathError(const XmlFile &file, const XmlPath &pat
 /// Returns the error for a missing element. It names the closest existing ancestor and its line.
 tl::unexpected<Error> missingElementError(const XmlFile &file, const XmlPath &path)
 {
-    for (qsizetype count = 1; count < path.steps.size(); ++count) {
-        const XmlPath ancestor = path.parent(count);
-        const QList<int> found = file.index.find(ancestor);
-        if (!found.isEmpty())
-            return fail(Text::tr("%1 is missing; %2 exists").arg(path.text(), ancestor.text()),
-                        file.source.file(),
-                        file.source.lineAt(file.index.element(found.first()).startTag.begin));
+    for (qsizetype levelsUp = 1; levelsUp < path.steps.size(); ++levelsUp) {
+        const XmlPath ancestor = path.parent(levelsUp);
+        const QList<int> matchingElementIds = file.index.find(ancestor);
+        if (!matchingElementIds.isEmpty())
+            return fail(
+                Text::tr("%1 is missing; %2 exists").arg(path.text(), ancestor.text()),
+                file.source.file(),
+                file.source.lineAt(file.index.element(matchingElementIds.first()).startTag.begin));
     }
     return fail(Text::tr("%1 is missing").arg(path.text()), file.source.file());
 }
 
 Result<int> findUniqueElement(const XmlFile &file, const XmlPath &path)
 {
-    const QList<int> found = file.index.find(path);
-    if (found.isEmpty())
+    const QList<int> matchingElementIds = file.index.find(path);
+    if (matchingElementIds.isEmpty())
         return missingElementError(file, path);
-    if (found.size() > 1)
-        return ambiguousPathError(file, path, offsetsOf(file, found));
-    return found.first();
+    if (matchingElementIds.size() > 1)
+        return ambiguousPathError(file, path, startTagOffsets(file, matchingElementIds));
+    return matchingElementIds.first();
 }
 
 Result<QList<TextEdit>> setValueAtPath(const XmlFile &file, const XmlPath &path, const EditOp &op)
@@ -113,15 +114,15 @@ Result<XmlFile> parseCommentedOutElement(const XmlFile &file, TextSpan comment)
 {
     QString content =
         file.source.text().sliced(comment.begin + 4, comment.end - comment.begin - 7).toString();
-    const QString trimmed = content.trimmed();
-    if (!trimmed.startsWith(u'<'))
+    const QString trimmedComment = content.trimmed();
+    if (!trimmedComment.startsWith(u'<'))
         content = u'<' + content.trimmed();
-    if (!trimmed.endsWith(u'>'))
+    if (!trimmedComment.endsWith(u'>'))
         content = content.trimmed() + u'>';
     return parseFragment(content, file.source.file());
 }
 
-QString indented(const QString &lines)
+QString indentedByOneLevel(const QString &lines)
 {
     const QString indentStep = u"    "_s;
     return indentStep + QString(lines).replace(u'\n', u'\n' + indentStep);
@@ -144,7 +145,7 @@ QString markupForStep(const XmlStep &step, const QString &content)
                                  : u"<%1>%2</%3>"_s.arg(tag, content, step.name);
     if (!content.isEmpty())
         lines.append(content);
-    return u"<%1>\n%2\n</%3>"_s.arg(tag, indented(lines.join(u'\n')), step.name);
+    return u"<%1>\n%2\n</%3>"_s.arg(tag, indentedByOneLevel(lines.join(u'\n')), step.name);
 }
 
 /// Returns the edit that adds the missing elements of `path`. The innermost one gets `content`.
@@ -193,13 +194,14 @@ QList<CommentedOutElement> findCommentedOutElements(const XmlFile &file, int par
                                                     const XmlStep &step)
 {
     QList<CommentedOutElement> commentedElements;
-    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
-        if (!mark.isComment || mark.parent != parent)
+    for (const XmlCommentOrInstruction &commentOrInstruction :
+         file.index.commentsAndInstructions()) {
+        if (!commentOrInstruction.isComment || commentOrInstruction.parent != parent)
             continue;
-        const Result<XmlFile> fragment = parseCommentedOutElement(file, mark.span);
+        const Result<XmlFile> fragment = parseCommentedOutElement(file, commentOrInstruction.span);
         if (fragment && fragment->index.commentsAndInstructions().isEmpty() &&
             fragment->index.matchesStep(0, step))
-            commentedElements.append({mark.span, *fragment});
+            commentedElements.append({commentOrInstruction.span, *fragment});
     }
     return commentedElements;
 }
@@ -259,10 +261,10 @@ Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, 
 Result<QList<TextEdit>> setChildren(const XmlFile &file, const XmlPath &path, const EditOp &op)
 {
     if (file.index.find(path).isEmpty()) {
-        QStringList items;
+        QStringList trimmedFragments;
         for (const QString &item : op.items)
-            items.append(item.trimmed());
-        return insertMissingPathElements(file, path, items.join(u'\n'));
+            trimmedFragments.append(item.trimmed());
+        return insertMissingPathElements(file, path, trimmedFragments.join(u'\n'));
     }
     const Result<int> parent = findUniqueElement(file, path);
     if (!parent)
@@ -275,8 +277,9 @@ Result<XmlPath> parseEditLocation(const SourceText &source, const EditOp &op)
     Result<XmlPath> path = parseXmlPath(op.location);
     if (!path)
         return fail(path.error().message, source.file());
-    const bool needsElement = op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren;
-    if (needsElement && !path->attribute.isEmpty())
+    const bool requiresElementPath =
+        op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren;
+    if (requiresElementPath && !path->attribute.isEmpty())
         return fail(Text::tr("the path %1 must end with an element").arg(op.location),
                     source.file());
     return path;
@@ -340,10 +343,10 @@ Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
     const XmlFile file{source, *std::move(index)};
     if (file.index.find(*path).isEmpty())
         return QString();
-    const Result<int> id = findUniqueElement(file, *path);
-    if (!id)
-        return tl::unexpected(id.error());
-    const XmlElement &element = file.index.element(*id);
+    const Result<int> elementId = findUniqueElement(file, *path);
+    if (!elementId)
+        return tl::unexpected(elementId.error());
+    const XmlElement &element = file.index.element(*elementId);
     if (!path->attribute.isEmpty()) {
         const XmlAttribute *attribute = element.attribute(path->attribute);
         return attribute ? attribute->value : QString();

@@ -23,47 +23,47 @@ bool isXmlCharacter(char32_t c)
            (c >= 0xE000 && c <= 0xFFFD) || (c >= 0x10000 && c <= 0x10FFFF);
 }
 
-Result<> checkXmlCharacters(const SourceText &target, QStringView value)
+Result<> checkXmlCharacters(const SourceText &targetFile, QStringView value)
 {
     const QList<uint> codePoints = value.toUcs4();
     for (const uint c : codePoints) {
         // Reject lone surrogates too. They appear here as U+FFFD, because toUcs4() replaces them.
         if (!isXmlCharacter(c) || (c == QChar::ReplacementCharacter && !value.isValidUtf16()))
             return fail(Text::tr("the new value contains a character that XML does not support"),
-                        target.file());
+                        targetFile.file());
     }
     return {};
 }
 
-/// Returns true if `markup` can be written to the file `target`. Characters that the file's
+/// Returns true if `markup` can be written to the file `targetFile`. Characters that the file's
 /// encoding lacks must be in element text or attribute values, where references such as `&#233;`
 /// are allowed.
-bool canUseCharacterReferences(const SourceText &target, const QString &markup)
+bool canUseCharacterReferences(const SourceText &targetFile, const QString &markup)
 {
     static const QRegularExpression markupPattern(
         uR"(<!--.*?-->|<!\[CDATA\[.*?\]\]>|<\?.*?\?>|<(?:[^<>"']|"[^"]*"|'[^']*')*>)"_s,
         QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression quotedValuePattern(uR"("[^"]*"|'[^']*')"_s);
     for (const QRegularExpressionMatch &match : markupPattern.globalMatch(markup)) {
-        QString part = match.captured();
-        if (!part.startsWith("<!"_L1) && !part.startsWith("<?"_L1))
-            part.remove(quotedValuePattern);
-        if (!target.canEncode(part))
+        QString markupToken = match.captured();
+        if (!markupToken.startsWith("<!"_L1) && !markupToken.startsWith("<?"_L1))
+            markupToken.remove(quotedValuePattern);
+        if (!targetFile.canEncode(markupToken))
             return false;
     }
     return true;
 }
 
 /// Replaces the characters that the target's encoding lacks with numeric character references.
-QString withCharacterReferences(const SourceText &target, const QString &text)
+QString withCharacterReferences(const SourceText &targetFile, const QString &text)
 {
-    if (target.canEncode(text))
+    if (targetFile.canEncode(text))
         return text;
     QString result;
     for (qsizetype i = 0; i < text.size(); ++i) {
         const bool isSurrogatePair = text[i].isHighSurrogate() && i + 1 < text.size();
         const QStringView character = QStringView(text).sliced(i, isSurrogatePair ? 2 : 1);
-        if (target.canEncode(character))
+        if (targetFile.canEncode(character))
             result += character;
         else
             result += characterReference(
@@ -75,22 +75,22 @@ QString withCharacterReferences(const SourceText &target, const QString &text)
 
 } // namespace
 
-Result<QString> escapedXmlText(const SourceText &target, QStringView value)
+Result<QString> escapedXmlText(const SourceText &targetFile, QStringView value)
 {
-    if (const Result<> characterCheck = checkXmlCharacters(target, value); !characterCheck)
+    if (const Result<> characterCheck = checkXmlCharacters(targetFile, value); !characterCheck)
         return tl::unexpected(characterCheck.error());
     QString text = value.toString();
     text.replace(u'&', "&amp;"_L1)
         .replace(u'<', "&lt;"_L1)
         .replace("]]>"_L1, "]]&gt;"_L1)
         .replace(u'\r', "&#13;"_L1)
-        .replace(u'\n', target.newline());
-    return withCharacterReferences(target, text);
+        .replace(u'\n', targetFile.newline());
+    return withCharacterReferences(targetFile, text);
 }
 
-Result<QString> escapedXmlAttribute(const SourceText &target, QStringView value, QChar quote)
+Result<QString> escapedXmlAttribute(const SourceText &targetFile, QStringView value, QChar quote)
 {
-    if (const Result<> characterCheck = checkXmlCharacters(target, value); !characterCheck)
+    if (const Result<> characterCheck = checkXmlCharacters(targetFile, value); !characterCheck)
         return tl::unexpected(characterCheck.error());
     QString text = value.toString();
     text.replace(u'&', "&amp;"_L1)
@@ -99,18 +99,18 @@ Result<QString> escapedXmlAttribute(const SourceText &target, QStringView value,
         .replace(u'\t', "&#9;"_L1)
         .replace(u'\n', "&#10;"_L1)
         .replace(u'\r', "&#13;"_L1);
-    return withCharacterReferences(target, text);
+    return withCharacterReferences(targetFile, text);
 }
 
-Result<QString> encodableMarkup(const SourceText &target, const QString &markup)
+Result<QString> encodableMarkup(const SourceText &targetFile, const QString &markup)
 {
     QString text = markup;
-    text.replace("\r\n"_L1, "\n"_L1).replace(u'\n', target.newline());
-    if (!target.canEncode(text) && !canUseCharacterReferences(target, text))
+    text.replace("\r\n"_L1, "\n"_L1).replace(u'\n', targetFile.newline());
+    if (!targetFile.canEncode(text) && !canUseCharacterReferences(targetFile, text))
         return fail(
             Text::tr("the new XML contains characters that the file's encoding does not support"),
-            target.file());
-    return withCharacterReferences(target, text);
+            targetFile.file());
+    return withCharacterReferences(targetFile, text);
 }
 
 QString escapedForXml(const QString &value)

@@ -24,11 +24,11 @@ bool hasOwnLine(const XmlFile &file, int element)
     return startsLine(file.source.text(), file.index.element(element).startTag.begin);
 }
 
-/// Returns the extra indentation of the line at `offset` relative to the indentation `outer`. For
-/// example, a line with six spaces and an `outer` of four spaces give two spaces.
+/// Returns the indentation of the line at `offset` without its prefix `outerIndent`. For example,
+/// a line indented by six spaces and an `outerIndent` of four spaces give two spaces.
 ///
 /// The result is empty if other text precedes `offset` on the line, or if the line does not begin
-/// with `outer`.
+/// with `outerIndent`.
 QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outerIndent)
 {
     const QStringView innerIndent = indentationAt(file.source.text(), offset);
@@ -42,17 +42,18 @@ QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outer
 QString indentStepInside(const XmlFile &file, int parent)
 {
     const QString outerIndent = lineIndentation(file, parent);
-    QString step;
+    QString indentStep;
     for (const int child : file.index.element(parent).children) {
-        step = indentStepAt(file, file.index.element(child).startTag.begin, outerIndent);
-        if (!step.isEmpty())
-            return step;
+        indentStep = indentStepAt(file, file.index.element(child).startTag.begin, outerIndent);
+        if (!indentStep.isEmpty())
+            return indentStep;
     }
-    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
-        if (mark.parent == parent && step.isEmpty())
-            step = indentStepAt(file, mark.span.begin, outerIndent);
+    for (const XmlCommentOrInstruction &commentOrInstruction :
+         file.index.commentsAndInstructions()) {
+        if (commentOrInstruction.parent == parent && indentStep.isEmpty())
+            indentStep = indentStepAt(file, commentOrInstruction.span.begin, outerIndent);
     }
-    return step;
+    return indentStep;
 }
 
 /// Returns the whitespace that one nesting level adds inside `element`. If the element has no
@@ -60,8 +61,8 @@ QString indentStepInside(const XmlFile &file, int parent)
 QString nearestIndentStep(const XmlFile &file, int element)
 {
     for (int id = element; id >= 0; id = file.index.element(id).parent) {
-        if (QString step = indentStepInside(file, id); !step.isEmpty())
-            return step;
+        if (QString indentStep = indentStepInside(file, id); !indentStep.isEmpty())
+            return indentStep;
     }
     return kDefaultIndentStep;
 }
@@ -73,14 +74,14 @@ Indentation childIndentation(const XmlFile &file, int parent, int previousSiblin
     const QList<int> &children = file.index.element(parent).children;
     const int sibling =
         previousSibling < 0 && !children.isEmpty() ? children.last() : previousSibling;
-    const QString step = nearestIndentStep(file, parent);
+    const QString indentStep = nearestIndentStep(file, parent);
     if (sibling >= 0 && hasOwnLine(file, sibling))
-        return {lineIndentation(file, sibling), step};
-    return {lineIndentation(file, parent) + step, step};
+        return {lineIndentation(file, sibling), indentStep};
+    return {lineIndentation(file, parent) + indentStep, indentStep};
 }
 
-/// Returns the indentation width of an XML element in a fragment, which is subtracted from its
-/// lines when they are reindented. The end tag is measured if it starts a line, otherwise the start
+/// Returns the number of whitespace characters by which `element` is indented in its fragment. The
+/// line of the end tag is measured if that tag starts the line, and otherwise that of the start
 /// tag.
 qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 {
@@ -95,14 +96,15 @@ qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // Find the last element that begins before the offset. No other leaf element can contain it.
-    auto next = std::upper_bound(elements.cbegin(), elements.cend(), offset,
-                                 [](qsizetype position, const XmlElement &candidate) {
-                                     return position < candidate.startTag.begin;
-                                 });
-    if (next == elements.cbegin())
+    // Only the last element that begins before the offset can have a value that contains the
+    // offset.
+    auto followingElement = std::upper_bound(elements.cbegin(), elements.cend(), offset,
+                                             [](qsizetype position, const XmlElement &candidate) {
+                                                 return position < candidate.startTag.begin;
+                                             });
+    if (followingElement == elements.cbegin())
         return false;
-    const XmlElement &element = *std::prev(next);
+    const XmlElement &element = *std::prev(followingElement);
     if (std::ranges::any_of(element.attributes, [offset](const XmlAttribute &attribute) {
             return attribute.valueSpan.begin <= offset && offset <= attribute.valueSpan.end;
         }))
@@ -118,28 +120,31 @@ qsizetype insertionOffset(const XmlFile &file, int sibling)
     const XmlElement &element = file.index.element(sibling);
     const qsizetype end = lineEnd(text, element.endTag.end);
     qsizetype position = element.endTag.end;
-    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
-        if (mark.parent == element.parent && mark.span.begin >= position && mark.span.end <= end &&
-            text.sliced(position, mark.span.begin - position).trimmed().isEmpty())
-            position = mark.span.end;
+    for (const XmlCommentOrInstruction &commentOrInstruction :
+         file.index.commentsAndInstructions()) {
+        if (commentOrInstruction.parent == element.parent &&
+            commentOrInstruction.span.begin >= position && commentOrInstruction.span.end <= end &&
+            text.sliced(position, commentOrInstruction.span.begin - position).trimmed().isEmpty())
+            position = commentOrInstruction.span.end;
     }
     return text.sliced(position, end - position).trimmed().isEmpty() ? position
                                                                      : element.endTag.end;
 }
 
-/// Returns the edit that appends `body`, which must begin with a line break, to the content of
-/// `parent`. Fails if `parent` contains only text.
-Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &body)
+/// Returns the edit that appends `insertedMarkup`, which must begin with a line break, to the
+/// content of `parent`. Fails if `parent` contains only text.
+Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &insertedMarkup)
 {
     const QStringView text = file.source.text();
     const XmlElement &element = file.index.element(parent);
-    const QString endTagPrefix = file.source.newline() + lineIndentation(file, parent);
+    const QString whitespaceBeforeEndTag = file.source.newline() + lineIndentation(file, parent);
     if (element.isSelfClosing()) {
         qsizetype begin = element.startTag.end - 2;
         while (text[begin - 1].isSpace())
             --begin;
         return TextEdit{{begin, element.startTag.end},
-                        u'>' + body + endTagPrefix + u"</"_s + element.name + u'>'};
+                        u'>' + insertedMarkup + whitespaceBeforeEndTag + u"</"_s + element.name +
+                            u'>'};
     }
     if (element.children.isEmpty() && !element.text.trimmed().isEmpty())
         return fail(
@@ -148,9 +153,10 @@ Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &b
     qsizetype position = element.content().end;
     while (position > element.content().begin && text[position - 1].isSpace())
         --position;
-    const bool hasClosingLine =
+    const bool isEndTagOnOwnLine =
         text.sliced(position, element.content().end - position).contains(u'\n');
-    return TextEdit{{position, position}, hasClosingLine ? body : body + endTagPrefix};
+    return TextEdit{{position, position},
+                    isEndTagOnOwnLine ? insertedMarkup : insertedMarkup + whitespaceBeforeEndTag};
 }
 
 /// Returns the edit that inserts each item on its own line. `addMarkup` is called to append the
@@ -159,18 +165,19 @@ template <typename Items, typename AddMarkup>
 Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int previousSibling,
                                        const Items &items, const AddMarkup &addMarkup)
 {
-    QString body;
+    QString insertedMarkup;
     const Indentation indentation = childIndentation(file, parent, previousSibling);
-    const QString lineStart = file.source.newline() + indentation.prefix;
+    const QString newlineWithIndent = file.source.newline() + indentation.prefix;
     for (const auto &item : items) {
-        body += lineStart;
-        if (const Result<> appendResult = addMarkup(body, item, indentation); !appendResult)
+        insertedMarkup += newlineWithIndent;
+        if (const Result<> appendResult = addMarkup(insertedMarkup, item, indentation);
+            !appendResult)
             return tl::unexpected(appendResult.error());
     }
     if (previousSibling < 0)
-        return appendContent(file, parent, body);
+        return appendContent(file, parent, insertedMarkup);
     const qsizetype position = insertionOffset(file, previousSibling);
-    return TextEdit{{position, position}, body};
+    return TextEdit{{position, position}, insertedMarkup};
 }
 
 /// Formats lists of similar XML elements without parsing each one. For example, after
@@ -180,33 +187,34 @@ class ListItemTemplate {
 public:
     ListItemTemplate() = default;
     ListItemTemplate(const XmlFile &item, const XmlFile &markup)
-        : m_inputSegments(splitAtLeafTexts(item)),
-          m_outputSegments(splitAtLeafTexts(markup))
+        : m_unformattedSegments(splitAtLeafTexts(item)),
+          m_formattedSegments(splitAtLeafTexts(markup))
     {
     }
 
-    /// Appends the markup for `item` to `body`. Returns false if the item does not fit the pattern.
-    bool addMarkup(QString &body, QStringView item) const
+    /// Appends the markup for `item` to `insertedMarkup`. Returns false if the item does not fit
+    /// the pattern.
+    bool addMarkup(QString &insertedMarkup, QStringView item) const
     {
-        const qsizetype originalSize = body.size();
-        for (qsizetype i = 0; i < m_inputSegments.size() && item.startsWith(m_inputSegments[i]);
-             ++i) {
-            body += m_outputSegments[i];
-            item = item.sliced(m_inputSegments[i].size());
-            if (i + 1 == m_inputSegments.size() && item.isEmpty())
+        const qsizetype originalSize = insertedMarkup.size();
+        for (qsizetype i = 0;
+             i < m_unformattedSegments.size() && item.startsWith(m_unformattedSegments[i]); ++i) {
+            insertedMarkup += m_formattedSegments[i];
+            item = item.sliced(m_unformattedSegments[i].size());
+            if (i + 1 == m_unformattedSegments.size() && item.isEmpty())
                 return true;
             const QStringView leafText = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
             if (!isPlainText(leafText))
                 break;
-            body += leafText;
+            insertedMarkup += leafText;
             item = item.sliced(leafText.size());
         }
-        body.truncate(originalSize);
+        insertedMarkup.truncate(originalSize);
         return false;
     }
 
 private:
-    /// Returns true if `leaf` is non-blank printable ASCII that needs no XML escaping.
+    /// Returns true if `leafText` is non-blank printable ASCII that needs no XML escaping.
     static bool isPlainText(QStringView leafText)
     {
         return !leafText.trimmed().isEmpty() && std::ranges::all_of(leafText, [](QChar c) {
@@ -219,21 +227,22 @@ private:
     static QStringList splitAtLeafTexts(const XmlFile &fragment)
     {
         const QStringView text = fragment.source.text();
-        QStringList parts;
-        qsizetype copiedUpTo = 0;
+        QStringList markupSegments;
+        qsizetype previousLeafTextEnd = 0;
         for (const XmlElement &element : fragment.index.elements()) {
             const auto [begin, end] = element.content();
             if (!element.children.isEmpty() || !isPlainText(text.sliced(begin, end - begin)))
                 continue;
-            parts.append(text.sliced(copiedUpTo, begin - copiedUpTo).toString());
-            copiedUpTo = end;
+            markupSegments.append(
+                text.sliced(previousLeafTextEnd, begin - previousLeafTextEnd).toString());
+            previousLeafTextEnd = end;
         }
-        parts.append(text.sliced(copiedUpTo).toString());
-        return parts;
+        markupSegments.append(text.sliced(previousLeafTextEnd).toString());
+        return markupSegments;
     }
 
-    QStringList m_inputSegments;
-    QStringList m_outputSegments;
+    QStringList m_unformattedSegments;
+    QStringList m_formattedSegments;
 };
 
 } // namespace
@@ -263,23 +272,26 @@ Indentation indentationOf(const XmlFile &file, int element)
     return {lineIndentation(file, element), nearestIndentStep(file, element)};
 }
 
-Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desired,
+Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragmentElement,
                                const Indentation &indentation)
 {
-    const QStringView text = desired.fragment.source.text();
-    const TextSpan span = desired.fragment.index.element(desired.element).span();
-    const qsizetype baseIndent = baseIndentWidth(desired.fragment, desired.element);
+    const QStringView text = fragmentElement.fragment.source.text();
+    const TextSpan span = fragmentElement.fragment.index.element(fragmentElement.element).span();
+    const qsizetype baseIndentColumns =
+        baseIndentWidth(fragmentElement.fragment, fragmentElement.element);
     QString result;
     for (qsizetype position = span.begin; position < span.end;) {
         const qsizetype end = std::min(nextLine(text, position), span.end);
-        if (position > span.begin && !isInsideXmlValue(desired.fragment, position)) {
+        if (position > span.begin && !isInsideXmlValue(fragmentElement.fragment, position)) {
             const qsizetype indentWidth = indentationAt(text, position).size();
-            const qsizetype depthInSpaces = std::max(qsizetype(0), indentWidth - baseIndent);
+            const qsizetype relativeIndentWidth =
+                std::max(qsizetype(0), indentWidth - baseIndentColumns);
             position += indentWidth;
             if (position < lineEnd(text, position))
-                result += indentation.prefix +
-                          indentation.step.repeated(depthInSpaces / kFragmentIndentWidth) +
-                          QString(depthInSpaces % kFragmentIndentWidth, u' ');
+                result +=
+                    indentation.prefix +
+                    indentation.indentStep.repeated(relativeIndentWidth / kFragmentIndentWidth) +
+                    QString(relativeIndentWidth % kFragmentIndentWidth, u' ');
         }
         result += text.sliced(position, end - position);
         position = end;
@@ -292,21 +304,22 @@ Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSib
 {
     return insertOnSeparateLines(
         file, parent, previousSibling, elements,
-        [&](QString &body, const FragmentElement &desired, const Indentation &indentation) {
-            return indentedMarkup(file, desired, indentation).map([&](const QString &markup) {
-                body += markup;
-            });
+        [&](QString &insertedMarkup, const FragmentElement &fragmentElement,
+            const Indentation &indentation) {
+            return indentedMarkup(file, fragmentElement, indentation)
+                .map([&](const QString &markup) { insertedMarkup += markup; });
         });
 }
 
 Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
                              const QStringList &items)
 {
-    ListItemTemplate pattern;
+    ListItemTemplate itemTemplate;
     return insertOnSeparateLines(
         file, parent, previousSibling, items,
-        [&](QString &body, const QString &item, const Indentation &indentation) -> Result<> {
-            if (pattern.addMarkup(body, item))
+        [&](QString &insertedMarkup, const QString &item,
+            const Indentation &indentation) -> Result<> {
+            if (itemTemplate.addMarkup(insertedMarkup, item))
                 return {};
             const Result<XmlFile> fragment = parseFragment(item, file.source.file());
             if (!fragment)
@@ -315,8 +328,8 @@ Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSiblin
             const Result<XmlFile> parsedMarkup = markup.and_then(
                 [&](const QString &text) { return parseFragment(text, file.source.file()); });
             if (parsedMarkup)
-                pattern = ListItemTemplate(*fragment, *parsedMarkup);
-            return markup.map([&](const QString &text) { body += text; });
+                itemTemplate = ListItemTemplate(*fragment, *parsedMarkup);
+            return markup.map([&](const QString &text) { insertedMarkup += text; });
         });
 }
 

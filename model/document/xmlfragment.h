@@ -31,18 +31,19 @@ struct FragmentElement {
 
 /// The leading whitespace of an element and of the lines nested in it.
 struct Indentation {
-    QString prefix; ///< The whitespace before the element itself.
-    QString step;   ///< The whitespace that each nesting level adds.
+    QString prefix;     ///< The whitespace before the element itself.
+    QString indentStep; ///< The whitespace that each nesting level adds.
 };
 
 /// Returns the indentation of `element` and the step by which its children are indented.
 Indentation indentationOf(const XmlFile &file, int element);
 
-/// Returns the markup of `desired` with the given indentation and the line breaks of `file`.
+/// Returns the markup of `fragmentElement` with the given indentation and the line breaks of
+/// `file`.
 ///
 /// The fragment must be indented by 4 spaces per level. Lines inside leaf texts and attribute
 /// values are not reindented. Fails if encodableMarkup() fails.
-Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desired,
+Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragmentElement,
                                const Indentation &indentation);
 
 /// Returns the edit that inserts the elements, each on its own line, after `previousSibling`, or at

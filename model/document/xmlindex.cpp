@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaximumDepth = 200;
+constexpr qsizetype kMaxElementDepth = 200;
 /// The capacity of the cache of parsed XML files, in characters of source text. This is several
 /// times the size of the XML configuration files of one node.
 constexpr qsizetype kIndexCacheCapacity = 500'000;
@@ -51,19 +51,19 @@ QList<XmlAttribute> scanAttributes(QStringView text, TextSpan tag, qsizetype nam
     return attributes;
 }
 
-void shiftOffsets(TextSpan &span, qsizetype delta)
+void shiftOffsets(TextSpan &span, qsizetype offsetChange)
 {
-    span.begin += delta;
-    span.end += delta;
+    span.begin += offsetChange;
+    span.end += offsetChange;
 }
 
-void shiftOffsets(XmlElement &element, qsizetype delta)
+void shiftOffsets(XmlElement &element, qsizetype offsetChange)
 {
-    shiftOffsets(element.startTag, delta);
-    shiftOffsets(element.endTag, delta);
+    shiftOffsets(element.startTag, offsetChange);
+    shiftOffsets(element.endTag, offsetChange);
     for (XmlAttribute &attribute : element.attributes) {
-        shiftOffsets(attribute.span, delta);
-        shiftOffsets(attribute.valueSpan, delta);
+        shiftOffsets(attribute.span, offsetChange);
+        shiftOffsets(attribute.valueSpan, offsetChange);
     }
 }
 
@@ -101,8 +101,9 @@ private:
     /// The parser's own message would quote the following text, which may be part of a password.
     bool isEntityReferenceInvalid() const
     {
-        static const QRegularExpression reference(uR"(&(?!(?:amp|lt|gt|quot|apos);)[^<>;]*;?\z)"_s);
-        return reference.match(m_text.first(std::min(offset(), m_text.size()))).hasMatch();
+        static const QRegularExpression invalidEntityRegex(
+            uR"(&(?!(?:amp|lt|gt|quot|apos);)[^<>;]*;?\z)"_s);
+        return invalidEntityRegex.match(m_text.first(std::min(offset(), m_text.size()))).hasMatch();
     }
 
     static QString invalidEntityMessage()
@@ -119,13 +120,14 @@ private:
             endElement();
             break;
         case QXmlStreamReader::Characters:
-            if (!m_openElements.isEmpty())
-                m_index.m_elements[m_openElements.last()].text += m_reader.text();
+            if (!m_openElementIds.isEmpty())
+                m_index.m_elements[m_openElementIds.last()].text += m_reader.text();
             if (m_reader.isCDATA())
                 m_lastMarkupEnd = offset();
             break;
         case QXmlStreamReader::Comment: {
-            // A comment cannot contain "--", so the nearest preceding "<!--" opens this comment.
+            // Find the start of the XML comment by searching backwards for "<!--". This is safe,
+            // because XML forbids "--" inside a comment.
             addCommentOrInstruction(m_text.lastIndexOf("<!--"_L1, offset() - 7), true);
             break;
         }
@@ -150,13 +152,13 @@ private:
 
     Result<> startElement()
     {
-        if (m_openElements.size() >= kMaximumDepth)
+        if (m_openElementIds.size() >= kMaxElementDepth)
             return errorAtCurrentLine(
                 Text::tr("contains more than %1 levels of elements, which is not supported")
-                    .arg(kMaximumDepth));
+                    .arg(kMaxElementDepth));
         XmlElement element;
         element.name = m_reader.qualifiedName().toString();
-        element.parent = m_openElements.isEmpty() ? -1 : m_openElements.last();
+        element.parent = m_openElementIds.isEmpty() ? -1 : m_openElementIds.last();
         element.startTag.end = offset();
         element.startTag.begin = m_text.lastIndexOf(u'<', element.startTag.end - 1);
         element.attributes = scanAttributes(m_text, element.startTag, element.name.size());
@@ -171,13 +173,13 @@ private:
             m_index.m_elements[element.parent].children.append(id);
         m_lastMarkupEnd = element.startTag.end;
         m_index.m_elements.append(std::move(element));
-        m_openElements.append(id);
+        m_openElementIds.append(id);
         return {};
     }
 
     void endElement()
     {
-        XmlElement &element = m_index.m_elements[m_openElements.takeLast()];
+        XmlElement &element = m_index.m_elements[m_openElementIds.takeLast()];
         const qsizetype end = offset();
         m_lastMarkupEnd = end;
         element.endTag.end = end;
@@ -190,7 +192,7 @@ private:
         m_lastMarkupEnd = offset();
         m_index.m_commentsAndInstructions.append(
             {isComment,
-             m_openElements.isEmpty() ? -1 : m_openElements.last(),
+             m_openElementIds.isEmpty() ? -1 : m_openElementIds.last(),
              {begin, m_lastMarkupEnd}});
     }
 
@@ -205,17 +207,17 @@ private:
     QStringView m_text;
     QXmlStreamReader m_reader;
     XmlIndex m_index;
-    QList<int> m_openElements;     ///< The IDs of the elements whose end tag has not been read yet.
+    QList<int> m_openElementIds;   ///< The IDs of the elements whose end tag has not been read yet.
     qsizetype m_lastMarkupEnd = 0; ///< The end offset of the last token that was not plain text.
 };
 
 const XmlAttribute *XmlElement::attribute(const QString &attributeName) const
 {
-    const auto found =
+    const auto matchingAttribute =
         std::find_if(attributes.cbegin(), attributes.cend(), [&](const XmlAttribute &candidate) {
             return candidate.name == attributeName;
         });
-    return found == attributes.cend() ? nullptr : &*found;
+    return matchingAttribute == attributes.cend() ? nullptr : &*matchingAttribute;
 }
 
 std::shared_ptr<const XmlIndex> XmlIndex::withPendingEdit(const TextEdit &edit) const
@@ -227,28 +229,28 @@ std::shared_ptr<const XmlIndex> XmlIndex::withPendingEdit(const TextEdit &edit) 
     return copy;
 }
 
-std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &edited) const
+std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &editedText) const
 {
     const auto [begin, end] = m_pendingEdit->span;
-    const auto next =
+    const auto followingElement =
         std::ranges::lower_bound(m_elements, begin, {}, [](const XmlElement &candidate) {
             return candidate.startTag.begin;
         });
-    if (next == m_elements.begin())
+    if (followingElement == m_elements.begin())
         return std::nullopt;
-    const auto id = static_cast<int>(next - m_elements.begin()) - 1;
-    const XmlElement &oldElement = m_elements[id];
+    const auto editedElementId = static_cast<int>(followingElement - m_elements.begin()) - 1;
+    const XmlElement &oldElement = m_elements[editedElementId];
     const TextSpan span = oldElement.span();
     const bool hasCommentsOrInstructions =
-        std::ranges::find(m_commentsAndInstructions, id, &XmlCommentOrInstruction::parent) !=
-        m_commentsAndInstructions.end();
+        std::ranges::find(m_commentsAndInstructions, editedElementId,
+                          &XmlCommentOrInstruction::parent) != m_commentsAndInstructions.end();
     if (begin >= span.end || end > span.end || !oldElement.children.isEmpty() ||
         hasCommentsOrInstructions)
         return std::nullopt;
     const qsizetype lengthChange = m_pendingEdit->replacement.size() - (end - begin);
     const Result<XmlIndex> reparsedElement =
-        XmlIndexBuilder(edited,
-                        edited.text().sliced(span.begin, span.end - span.begin + lengthChange))
+        XmlIndexBuilder(editedText,
+                        editedText.text().sliced(span.begin, span.end - span.begin + lengthChange))
             .parse();
     if (!reparsedElement || reparsedElement->m_elements.size() != 1 ||
         !reparsedElement->m_commentsAndInstructions.isEmpty())
@@ -256,18 +258,18 @@ std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &edited) con
 
     XmlIndex updatedIndex = *this;
     updatedIndex.m_pendingEdit.reset();
-    XmlElement &newElement = updatedIndex.m_elements[id];
+    XmlElement &newElement = updatedIndex.m_elements[editedElementId];
     newElement = reparsedElement->m_elements.first();
     newElement.parent = oldElement.parent;
     shiftOffsets(newElement, span.begin);
     for (int ancestor = oldElement.parent; ancestor >= 0; ancestor = m_elements[ancestor].parent)
         shiftOffsets(updatedIndex.m_elements[ancestor].endTag, lengthChange);
-    for (auto laterElement = updatedIndex.m_elements.begin() + id + 1;
+    for (auto laterElement = updatedIndex.m_elements.begin() + editedElementId + 1;
          laterElement != updatedIndex.m_elements.end(); ++laterElement)
         shiftOffsets(*laterElement, lengthChange);
-    for (XmlCommentOrInstruction &mark : updatedIndex.m_commentsAndInstructions) {
-        if (mark.span.begin >= span.end)
-            shiftOffsets(mark.span, lengthChange);
+    for (XmlCommentOrInstruction &commentOrInstruction : updatedIndex.m_commentsAndInstructions) {
+        if (commentOrInstruction.span.begin >= span.end)
+            shiftOffsets(commentOrInstruction.span, lengthChange);
     }
     return updatedIndex;
 }
@@ -285,12 +287,12 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
     // identical on all nodes of a cluster.
     thread_local QCache<QString, XmlIndex> indexCache(kIndexCacheCapacity);
     const QString text = source.m_text;
-    if (const XmlIndex *cached = indexCache.object(text)) {
-        source.m_xmlIndex = std::make_shared<const XmlIndex>(*cached);
-        return *cached;
+    if (const XmlIndex *cachedIndex = indexCache.object(text)) {
+        source.m_xmlIndex = std::make_shared<const XmlIndex>(*cachedIndex);
+        return *cachedIndex;
     }
-    if (const Result<> withinLimits = checkXmlLimits(source); !withinLimits)
-        return tl::unexpected(withinLimits.error());
+    if (const Result<> limitCheck = checkXmlLimits(source); !limitCheck)
+        return tl::unexpected(limitCheck.error());
     Result<XmlIndex> index = XmlIndexBuilder(source, source.text()).parse();
     if (index) {
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*index);
@@ -305,14 +307,16 @@ bool XmlIndex::matchesStep(int id, const XmlStep &step) const
     const auto matchesPredicate = [&](const XmlPredicate &predicate) {
         switch (predicate.subject) {
         case XmlPredicate::Subject::Attribute: {
-            const XmlAttribute *found = candidate.attribute(predicate.name);
-            return found && found->value.trimmed() == predicate.value.trimmed();
+            const XmlAttribute *matchingAttribute = candidate.attribute(predicate.name);
+            return matchingAttribute &&
+                   matchingAttribute->value.trimmed() == predicate.value.trimmed();
         }
         case XmlPredicate::Subject::Child:
-            return std::any_of(candidate.children.cbegin(), candidate.children.cend(), [&](int c) {
-                return m_elements[c].name == predicate.name &&
-                       m_elements[c].text.trimmed() == predicate.value.trimmed();
-            });
+            return std::any_of(
+                candidate.children.cbegin(), candidate.children.cend(), [&](int childId) {
+                    return m_elements[childId].name == predicate.name &&
+                           m_elements[childId].text.trimmed() == predicate.value.trimmed();
+                });
         case XmlPredicate::Subject::OwnText:
             return candidate.text.trimmed() == predicate.value.trimmed();
         }
@@ -322,24 +326,24 @@ bool XmlIndex::matchesStep(int id, const XmlStep &step) const
            std::all_of(step.predicates.cbegin(), step.predicates.cend(), matchesPredicate);
 }
 
-QList<int> XmlIndex::find(const XmlPath &path, int context) const
+QList<int> XmlIndex::find(const XmlPath &path, int contextElementId) const
 {
-    const bool isFromRoot = context < 0;
-    if (isFromRoot &&
+    const bool isAbsolutePath = contextElementId < 0;
+    if (isAbsolutePath &&
         (m_elements.isEmpty() || path.steps.isEmpty() || !matchesStep(0, path.steps.first())))
         return {};
-    QList<int> found{isFromRoot ? 0 : context};
-    for (qsizetype i = isFromRoot ? 1 : 0; i < path.steps.size(); ++i) {
-        QList<int> next;
-        for (const int id : std::as_const(found)) {
+    QList<int> matchingElementIds{isAbsolutePath ? 0 : contextElementId};
+    for (qsizetype i = isAbsolutePath ? 1 : 0; i < path.steps.size(); ++i) {
+        QList<int> matchingChildIds;
+        for (const int id : std::as_const(matchingElementIds)) {
             for (const int child : m_elements[id].children) {
                 if (matchesStep(child, path.steps[i]))
-                    next.append(child);
+                    matchingChildIds.append(child);
             }
         }
-        found = next;
+        matchingElementIds = matchingChildIds;
     }
-    return found;
+    return matchingElementIds;
 }
 
 } // namespace das

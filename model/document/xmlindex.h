@@ -69,8 +69,8 @@ public:
         return m_commentsAndInstructions;
     }
     /// Returns the IDs of the elements that match `path`. A trailing `/@attribute` in the path is
-    /// ignored. If `context` is an element ID, the path is relative to that element.
-    QList<int> find(const XmlPath &path, int context = -1) const;
+    /// ignored. If `contextElementId` is an element ID, the path is relative to that element.
+    QList<int> find(const XmlPath &path, int contextElementId = -1) const;
     /// Returns true if the element has the name of `step` and fulfils all its predicates.
     bool matchesStep(int id, const XmlStep &step) const;
     /// Returns a copy that records `edit` as pending, so that build() can update the index without
@@ -83,11 +83,12 @@ private:
     /// Updates the index after a small edit by parsing only the edited element and shifting all
     /// later offsets. Returns nullopt unless the edit lies within one element that has no children
     /// or comments.
-    std::optional<XmlIndex> applyPendingEdit(const SourceText &edited) const;
+    std::optional<XmlIndex> applyPendingEdit(const SourceText &editedText) const;
 
     QList<XmlElement> m_elements; ///< All elements in document order, starting with the root.
     QList<XmlCommentOrInstruction> m_commentsAndInstructions;
-    /// An edit that has been applied to the text but is not yet reflected in the offsets.
+    /// A text edit that was made after this index was built. The index's offsets do not reflect the
+    /// edit until build() calls applyPendingEdit().
     std::optional<TextEdit> m_pendingEdit;
 };
 

@@ -19,7 +19,7 @@ public:
             if (!consume(u'/'))
                 return syntaxError(u"/"_s);
             if (!path.steps.isEmpty() && consume(u'@')) {
-                path.attribute = takeName();
+                path.attribute = readXmlName();
                 if (path.attribute.isEmpty())
                     return syntaxError(expectedNameText());
                 if (m_position < m_text.size())
@@ -39,7 +39,7 @@ public:
 private:
     Result<XmlStep> readStep()
     {
-        XmlStep step{takeName(), {}};
+        XmlStep step{readXmlName(), {}};
         if (step.name.isEmpty())
             return syntaxError(Text::tr("an element name"));
         while (consume(u'[')) {
@@ -59,7 +59,7 @@ private:
         } else {
             predicate.subject =
                 consume(u'@') ? XmlPredicate::Subject::Attribute : XmlPredicate::Subject::Child;
-            predicate.name = takeName();
+            predicate.name = readXmlName();
             if (predicate.name.isEmpty())
                 return syntaxError(expectedNameText());
         }
@@ -86,7 +86,7 @@ private:
         return true;
     }
 
-    QString takeName()
+    QString readXmlName()
     {
         const auto isNameStart = [](QChar c) { return c.isLetter() || c == u'_' || c == u':'; };
         const auto isNameCharacter = [&](QChar c) {
@@ -114,19 +114,19 @@ private:
 
 QString predicateText(const XmlPredicate &predicate)
 {
-    const QString subject = predicate.subject == XmlPredicate::Subject::OwnText ? u"."_s
-                            : predicate.subject == XmlPredicate::Subject::Attribute
-                                ? u'@' + predicate.name
-                                : predicate.name;
+    const QString subjectText = predicate.subject == XmlPredicate::Subject::OwnText ? u"."_s
+                                : predicate.subject == XmlPredicate::Subject::Attribute
+                                    ? u'@' + predicate.name
+                                    : predicate.name;
     const QChar quote = predicate.value.contains(u'\'') ? u'"' : u'\'';
-    return u'[' + subject + u'=' + quote + predicate.value + quote + u']';
+    return u'[' + subjectText + u'=' + quote + predicate.value + quote + u']';
 }
 
 } // namespace
 
-XmlPath XmlPath::parent(qsizetype count) const
+XmlPath XmlPath::parent(qsizetype levelsUp) const
 {
-    return {steps.first(std::max(qsizetype(0), steps.size() - count)), {}};
+    return {steps.first(std::max(qsizetype(0), steps.size() - levelsUp)), {}};
 }
 
 QString XmlPath::text() const

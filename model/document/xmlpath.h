@@ -35,8 +35,8 @@ struct XmlPath {
     QList<XmlStep> steps;
     QString attribute; ///< An attribute of the last element, or empty to select the element.
 
-    /// Returns the path without its attribute and without its last `count` steps.
-    XmlPath parent(qsizetype count = 1) const;
+    /// Returns the path without its attribute and without its last `levelsUp` steps.
+    XmlPath parent(qsizetype levelsUp = 1) const;
     /// Returns the path in the syntax that parseXmlPath() accepts.
     QString text() const;
 

@@ -25,8 +25,8 @@ ElementIdentity identityOf(const XmlIndex &index, int id)
 {
     const XmlElement &element = index.element(id);
     for (const QString &name : {u"name"_s, u"id"_s, u"key"_s}) {
-        if (const XmlAttribute *found = element.attribute(name))
-            return {name + u'=' + found->value, {}};
+        if (const XmlAttribute *identifyingAttribute = element.attribute(name))
+            return {name + u'=' + identifyingAttribute->value, {}};
     }
     for (const int child : element.children) {
         if (index.element(child).name == "name"_L1)
@@ -35,36 +35,37 @@ ElementIdentity identityOf(const XmlIndex &index, int id)
     return {};
 }
 
-/// Returns true if merging `desired` into the element would change nothing.
-bool isAlreadyMerged(const XmlFile &file, int element, const FragmentElement &desired)
+/// Returns true if merging `desiredElement` into the element would change nothing.
+bool alreadyMatchesFragment(const XmlFile &file, int element, const FragmentElement &desiredElement)
 {
-    const Result<QList<TextEdit>> edits = reconcileElement(file, element, desired);
+    const Result<QList<TextEdit>> edits = reconcileElement(file, element, desiredElement);
     return edits && edits->isEmpty();
 }
 
 /// Matches the children of a fragment's element to the existing children of an element in the file.
 class ChildPairing {
 public:
-    ChildPairing(const XmlFile &file, int parent, const FragmentElement &desired)
+    ChildPairing(const XmlFile &file, int parent, const FragmentElement &desiredElement)
         : m_file(file),
-          m_desiredElement(desired)
+          m_desiredElement(desiredElement)
     {
         for (const int child : file.index.element(parent).children)
-            m_existingByName[file.index.element(child).name].append(child);
-        for (const int child : wantedChildren())
-            m_unpairedByName[desired.fragment.index.element(child).name].append(child);
-        for (auto it = m_unpairedByName.begin(); it != m_unpairedByName.end(); ++it)
-            pairChildrenWithSameName(it.value(), m_existingByName[it.key()]);
+            m_existingChildIdsByName[file.index.element(child).name].append(child);
+        for (const int child : desiredChildren())
+            m_unpairedChildIdsByName[desiredElement.fragment.index.element(child).name].append(
+                child);
+        for (auto it = m_unpairedChildIdsByName.begin(); it != m_unpairedChildIdsByName.end(); ++it)
+            pairChildrenWithSameName(it.value(), m_existingChildIdsByName[it.key()]);
     }
 
-    const QList<int> &wantedChildren() const
+    const QList<int> &desiredChildren() const
     {
         return m_desiredElement.fragment.index.element(m_desiredElement.element).children;
     }
     /// Returns the ID of the file's element that matches the fragment's child, or -1 if none does.
-    int matchingExistingChild(int wantedChild) const
+    int matchingExistingChild(int desiredChild) const
     {
-        return m_existingIdByWantedId.value(wantedChild, -1);
+        return m_existingIdByDesiredId.value(desiredChild, -1);
     }
 
 private:
@@ -73,61 +74,67 @@ private:
     /// If each side has only one such child, the two are matched unless their `name`, `id` or `key`
     /// attributes differ. Otherwise, children that are already up to date are matched first, and
     /// the rest are matched by identityOf().
-    void pairChildrenWithSameName(QList<int> &wanted, QList<int> &existing)
+    void pairChildrenWithSameName(QList<int> &desiredChildIds, QList<int> &existingChildIds)
     {
-        const auto identity = [this](int child) {
+        const auto desiredChildIdentity = [this](int child) {
             return identityOf(m_desiredElement.fragment.index, child);
         };
-        const auto existingIdentity = [this](int child) { return identityOf(m_file.index, child); };
-        if (wanted.size() == 1 && existing.size() == 1) {
-            if (identity(wanted.first()).attribute == existingIdentity(existing.first()).attribute)
-                m_existingIdByWantedId.insert(wanted.first(), existing.first());
+        const auto existingChildIdentity = [this](int child) {
+            return identityOf(m_file.index, child);
+        };
+        if (desiredChildIds.size() == 1 && existingChildIds.size() == 1) {
+            if (desiredChildIdentity(desiredChildIds.first()).attribute ==
+                existingChildIdentity(existingChildIds.first()).attribute)
+                m_existingIdByDesiredId.insert(desiredChildIds.first(), existingChildIds.first());
             return;
         }
-        pairMatchingChildren(wanted, existing, [&](int wantedChild, int existingChild) {
-            return isAlreadyMerged(m_file, existingChild, {m_desiredElement.fragment, wantedChild});
-        });
-        pairMatchingChildren(wanted, existing, [&](int wantedChild, int existingChild) {
-            return identity(wantedChild) == existingIdentity(existingChild);
-        });
+        pairMatchingChildren(
+            desiredChildIds, existingChildIds, [&](int desiredChild, int existingChild) {
+                return alreadyMatchesFragment(m_file, existingChild,
+                                              {m_desiredElement.fragment, desiredChild});
+            });
+        pairMatchingChildren(
+            desiredChildIds, existingChildIds, [&](int desiredChild, int existingChild) {
+                return desiredChildIdentity(desiredChild) == existingChildIdentity(existingChild);
+            });
     }
 
     template <typename Predicate>
-    void pairMatchingChildren(QList<int> &wanted, QList<int> &existing, const Predicate &isMatch)
+    void pairMatchingChildren(QList<int> &desiredChildIds, QList<int> &existingChildIds,
+                              const Predicate &isMatch)
     {
-        for (auto wantedChild = wanted.begin(); wantedChild != wanted.end();) {
-            const auto matchedChild =
-                std::find_if(existing.begin(), existing.end(), [&](int existingChild) {
-                    return isMatch(*wantedChild, existingChild);
-                });
-            if (matchedChild == existing.end()) {
-                ++wantedChild;
+        for (auto desiredChild = desiredChildIds.begin(); desiredChild != desiredChildIds.end();) {
+            const auto matchedChild = std::find_if(
+                existingChildIds.begin(), existingChildIds.end(),
+                [&](int existingChild) { return isMatch(*desiredChild, existingChild); });
+            if (matchedChild == existingChildIds.end()) {
+                ++desiredChild;
                 continue;
             }
-            m_existingIdByWantedId.insert(*wantedChild, *matchedChild);
-            existing.erase(matchedChild);
-            wantedChild = wanted.erase(wantedChild);
+            m_existingIdByDesiredId.insert(*desiredChild, *matchedChild);
+            existingChildIds.erase(matchedChild);
+            desiredChild = desiredChildIds.erase(desiredChild);
         }
     }
 
     const XmlFile &m_file;
     const FragmentElement &m_desiredElement;
-    QHash<QString, QList<int>> m_existingByName;
-    QHash<QString, QList<int>> m_unpairedByName;
-    QHash<int, int> m_existingIdByWantedId;
+    QHash<QString, QList<int>> m_existingChildIdsByName;
+    QHash<QString, QList<int>> m_unpairedChildIdsByName;
+    QHash<int, int> m_existingIdByDesiredId;
 };
 
 /// Accumulates text edits. If any added result is an error, result() returns the last such error.
 class EditCollector {
 public:
-    void add(Result<QList<TextEdit>> edits)
+    void addEditsOrError(Result<QList<TextEdit>> edits)
     {
         if (!edits)
             m_error = edits.error();
         else
             m_edits += *edits;
     }
-    void add(const Result<TextEdit> &edit)
+    void addEditsOrError(const Result<TextEdit> &edit)
     {
         if (!edit)
             m_error = edit.error();
@@ -147,74 +154,83 @@ private:
 };
 
 Result<QList<TextEdit>> replaceElement(const XmlFile &file, int element,
-                                       const FragmentElement &desired)
+                                       const FragmentElement &desiredElement)
 {
-    const Result<QString> markup = indentedMarkup(file, desired, indentationOf(file, element));
+    const Result<QString> markup =
+        indentedMarkup(file, desiredElement, indentationOf(file, element));
     if (!markup)
         return tl::unexpected(markup.error());
     return QList<TextEdit>{{file.index.element(element).span(), *markup}};
 }
 
 Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
-                                           const FragmentElement &desired)
+                                           const FragmentElement &desiredElement)
 {
     EditCollector edits;
-    const ChildPairing pairing(file, element, desired);
+    const ChildPairing pairing(file, element, desiredElement);
     // The new elements, keyed by the ID of the sibling that they follow.
-    QMap<int, QList<FragmentElement>> insertions;
+    QMap<int, QList<FragmentElement>> newElementsByPreviousSibling;
     int previousSibling = -1;
-    for (const int wanted : pairing.wantedChildren()) {
-        const int matchedChild = pairing.matchingExistingChild(wanted);
+    for (const int desiredChildId : pairing.desiredChildren()) {
+        const int matchedChild = pairing.matchingExistingChild(desiredChildId);
         if (matchedChild < 0) {
-            insertions[previousSibling].append({desired.fragment, wanted});
+            newElementsByPreviousSibling[previousSibling].append(
+                {desiredElement.fragment, desiredChildId});
             continue;
         }
-        edits.add(reconcileElement(file, matchedChild, {desired.fragment, wanted}));
+        edits.addEditsOrError(
+            reconcileElement(file, matchedChild, {desiredElement.fragment, desiredChildId}));
         previousSibling = matchedChild;
     }
-    for (auto it = insertions.cbegin(); it != insertions.cend(); ++it)
-        edits.add(insertElements(file, element, it.key(), it.value()));
+    for (auto it = newElementsByPreviousSibling.cbegin(); it != newElementsByPreviousSibling.cend();
+         ++it)
+        edits.addEditsOrError(insertElements(file, element, it.key(), it.value()));
     return edits.result();
 }
 
 } // namespace
 
 Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
-                                         const FragmentElement &desired)
+                                         const FragmentElement &desiredElement)
 {
-    const XmlElement &existing = file.index.element(element);
-    const XmlElement &wanted = desired.fragment.index.element(desired.element);
-    const bool existingIsText = existing.children.isEmpty() && !existing.text.trimmed().isEmpty();
-    const bool wantedIsText = wanted.children.isEmpty() && !wanted.text.trimmed().isEmpty();
-    if (existing.name != wanted.name || (existingIsText && !wanted.children.isEmpty()) ||
-        (wantedIsText && !existing.children.isEmpty()))
-        return replaceElement(file, element, desired);
+    const XmlElement &existingElement = file.index.element(element);
+    const XmlElement &desiredXml = desiredElement.fragment.index.element(desiredElement.element);
+    const bool existingHasOnlyText =
+        existingElement.children.isEmpty() && !existingElement.text.trimmed().isEmpty();
+    const bool desiredHasOnlyText =
+        desiredXml.children.isEmpty() && !desiredXml.text.trimmed().isEmpty();
+    if (existingElement.name != desiredXml.name ||
+        (existingHasOnlyText && !desiredXml.children.isEmpty()) ||
+        (desiredHasOnlyText && !existingElement.children.isEmpty()))
+        return replaceElement(file, element, desiredElement);
     EditCollector edits;
-    for (const XmlAttribute &attribute : wanted.attributes)
-        edits.add(setAttribute(file, element, attribute.name, attribute.value));
-    if (existingIsText || wantedIsText)
-        edits.add(setElementText(file, element, wanted.text, file.source));
-    else if (!wanted.children.isEmpty())
-        edits.add(mergeChildElements(file, element, desired));
+    for (const XmlAttribute &attribute : desiredXml.attributes)
+        edits.addEditsOrError(setAttribute(file, element, attribute.name, attribute.value));
+    if (existingHasOnlyText || desiredHasOnlyText)
+        edits.addEditsOrError(setElementText(file, element, desiredXml.text, file.source));
+    else if (!desiredXml.children.isEmpty())
+        edits.addEditsOrError(mergeChildElements(file, element, desiredElement));
     return edits.result();
 }
 
-Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent, const QStringList &items)
+Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
+                                          const QStringList &childFragments)
 {
     EditCollector edits;
-    const QList<int> &existing = file.index.element(parent).children;
-    const qsizetype pairedCount = std::min(existing.size(), items.size());
-    for (qsizetype i = 0; i < pairedCount; ++i) {
-        const Result<XmlFile> item = parseFragment(items[i], file.source.file());
-        if (!item)
-            return tl::unexpected(item.error());
-        edits.add(reconcileElement(file, existing[i], {*item, 0}));
+    const QList<int> &existingChildIds = file.index.element(parent).children;
+    const qsizetype pairedChildCount = std::min(existingChildIds.size(), childFragments.size());
+    for (qsizetype i = 0; i < pairedChildCount; ++i) {
+        const Result<XmlFile> childFragment = parseFragment(childFragments[i], file.source.file());
+        if (!childFragment)
+            return tl::unexpected(childFragment.error());
+        edits.addEditsOrError(reconcileElement(file, existingChildIds[i], {*childFragment, 0}));
     }
-    for (qsizetype i = pairedCount; i < existing.size(); ++i)
-        edits.add(removeElement(file, existing[i]));
-    if (pairedCount < items.size())
-        edits.add(insertItems(file, parent, existing.isEmpty() ? -1 : existing.last(),
-                              items.mid(pairedCount)));
+    for (qsizetype i = pairedChildCount; i < existingChildIds.size(); ++i)
+        edits.addEditsOrError(removeElement(file, existingChildIds[i]));
+    if (pairedChildCount < childFragments.size())
+        edits.addEditsOrError(insertItems(file, parent,
+                                          existingChildIds.isEmpty() ? -1 : existingChildIds.last(),
+                                          childFragments.mid(pairedChildCount)));
     return edits.result();
 }
 

@@ -14,11 +14,12 @@ QList<TextSpan> textSpans(const XmlFile &file, int element)
     const TextSpan content = file.index.element(element).content();
     QList<TextSpan> spans;
     qsizetype offset = content.begin;
-    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
-        if (mark.parent != element)
+    for (const XmlCommentOrInstruction &commentOrInstruction :
+         file.index.commentsAndInstructions()) {
+        if (commentOrInstruction.parent != element)
             continue;
-        spans.append({offset, mark.span.begin});
-        offset = mark.span.end;
+        spans.append({offset, commentOrInstruction.span.begin});
+        offset = commentOrInstruction.span.end;
     }
     spans.append({offset, content.end});
     return spans;
@@ -39,31 +40,31 @@ qsizetype valueSpanIndex(QStringView text, const QList<TextSpan> &spans)
 } // namespace
 
 Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const QString &value,
-                                       const SourceText &target)
+                                       const SourceText &targetFile)
 {
-    const XmlElement &leaf = file.index.element(element);
-    if (!leaf.children.isEmpty())
-        return fail(
-            Text::tr("the element %1 contains elements; its text cannot be set").arg(leaf.name),
-            file.source.file(), file.source.lineAt(leaf.startTag.begin));
-    if (leaf.text == value)
+    const XmlElement &leafElement = file.index.element(element);
+    if (!leafElement.children.isEmpty())
+        return fail(Text::tr("the element %1 contains elements; its text cannot be set")
+                        .arg(leafElement.name),
+                    file.source.file(), file.source.lineAt(leafElement.startTag.begin));
+    if (leafElement.text == value)
         return QList<TextEdit>();
-    const Result<QString> text = escapedXmlText(target, value);
-    if (!text)
-        return tl::unexpected(text.error());
-    if (leaf.isSelfClosing()) {
-        qsizetype begin = leaf.startTag.end - 2;
+    const Result<QString> escapedText = escapedXmlText(targetFile, value);
+    if (!escapedText)
+        return tl::unexpected(escapedText.error());
+    if (leafElement.isSelfClosing()) {
+        qsizetype begin = leafElement.startTag.end - 2;
         while (file.source.text()[begin - 1].isSpace())
             --begin;
-        return QList<TextEdit>{
-            {{begin, leaf.startTag.end}, u'>' + *text + u"</"_s + leaf.name + u'>'}};
+        return QList<TextEdit>{{{begin, leafElement.startTag.end},
+                                u'>' + *escapedText + u"</"_s + leafElement.name + u'>'}};
     }
     QList<TextEdit> edits;
     const QList<TextSpan> spans = textSpans(file, element);
     const qsizetype valueIndex = valueSpanIndex(file.source.text(), spans);
     for (qsizetype i = 0; i < spans.size(); ++i) {
         if (i == valueIndex)
-            edits.append({spans[i], *text});
+            edits.append({spans[i], *escapedText});
         else if (spans[i].begin < spans[i].end)
             edits.append({spans[i], {}});
     }
@@ -73,20 +74,21 @@ Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const Q
 Result<QList<TextEdit>> setAttribute(const XmlFile &file, int element, const QString &name,
                                      const QString &value)
 {
-    const XmlElement &owner = file.index.element(element);
-    const XmlAttribute *existing = owner.attribute(name);
-    if (existing && existing->value == value)
+    const XmlElement &owningElement = file.index.element(element);
+    const XmlAttribute *existingAttribute = owningElement.attribute(name);
+    if (existingAttribute && existingAttribute->value == value)
         return QList<TextEdit>();
-    const QChar quote = existing ? file.source.text()[existing->span.end - 1] : u'"';
-    const Result<QString> text = escapedXmlAttribute(file.source, value, quote);
-    if (!text)
-        return tl::unexpected(text.error());
-    if (existing)
-        return QList<TextEdit>{{existing->valueSpan, *text}};
-    const qsizetype offset = owner.attributes.isEmpty()
-                                 ? owner.startTag.begin + 1 + owner.name.size()
-                                 : owner.attributes.last().span.end;
-    return QList<TextEdit>{{{offset, offset}, u' ' + name + u"=\""_s + *text + u'"'}};
+    const QChar quote =
+        existingAttribute ? file.source.text()[existingAttribute->span.end - 1] : u'"';
+    const Result<QString> escapedText = escapedXmlAttribute(file.source, value, quote);
+    if (!escapedText)
+        return tl::unexpected(escapedText.error());
+    if (existingAttribute)
+        return QList<TextEdit>{{existingAttribute->valueSpan, *escapedText}};
+    const qsizetype offset = owningElement.attributes.isEmpty()
+                                 ? owningElement.startTag.begin + 1 + owningElement.name.size()
+                                 : owningElement.attributes.last().span.end;
+    return QList<TextEdit>{{{offset, offset}, u' ' + name + u"=\""_s + *escapedText + u'"'}};
 }
 
 } // namespace das

@@ -159,7 +159,7 @@ QStringList snapshotPaths(const ProductProfile &profile)
 
 QStringList keystorePaths(const ProductProfile &profile)
 {
-    return {peerPaths(profile).filter(u"/security"_s).first() + u"/*.jks"_s};
+    return {pathsCopiedFromTemplateNode(profile).filter(u"/security"_s).first() + u"/*.jks"_s};
 }
 
 /// Those whose names tell something.
@@ -184,9 +184,10 @@ QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &
     const QString text = kScriptStart + assignment("usual_home"_L1, usualHome) +
                          words("configurations"_L1, &ProductProfile::configuration) +
                          words("files"_L1, snapshotPaths) + words("listed"_L1, listedPaths) +
-                         words("folders"_L1, peerPaths) + words("keystores"_L1, keystorePaths) +
-                         u'\n' + resourceText(u"owner.sh"_s) + u'\n' +
-                         resourceText(u"secrets.sh"_s) + u'\n' + resourceText(u"snapshot.sh"_s);
+                         words("folders"_L1, pathsCopiedFromTemplateNode) +
+                         words("keystores"_L1, keystorePaths) + u'\n' +
+                         resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"secrets.sh"_s) +
+                         u'\n' + resourceText(u"snapshot.sh"_s);
     return text.toUtf8();
 }
 

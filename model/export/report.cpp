@@ -149,7 +149,7 @@ QString writtenTable(const ClusterPlan &plan)
     for (const NodePlan &node : plan.nodes) {
         if (node.home.isEmpty() || !QFileInfo(node.home).isDir())
             continue;
-        for (const BackupSet &write : backupSets(node.home).value_or(QList<BackupSet>())) {
+        for (const BackupSet &write : listBackups(node.home).value_or(QList<BackupSet>())) {
             QStringList files;
             for (const SavedFile &file : write.files)
                 files.append(file.path.section(u'/', -1));

@@ -20,7 +20,7 @@ QString vaultHint(const ProductProfile &profile, const ClusterPlan &plan)
         "(originally `wso2carbon`) and encrypts the passwords in "
         "`%1/security/cipher-text.properties`. To change a password later, run "
         "`sh bin/ciphertool.sh -Dchange`.\n"_s.arg(profile.configuration);
-    const QStringList files = filesWithoutVault(profile, plan);
+    const QStringList files = filesWithPlainPasswords(profile, plan);
     if (!files.isEmpty())
         text += u"\nOn analyzers, the passwords in `%1` stay plain text: Spark cannot read Secure "
                 "Vault in this version.\n"_s.arg(files.join(u"` and `"_s));

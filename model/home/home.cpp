@@ -172,18 +172,18 @@ void readEventProcessorMode(PackFiles &files, Home &home)
             home.eventProcessorMode = {isEnabled ? name : QString(), mode.place(), isEnabled};
         hasSeenHaMode |= isHaModeName(name);
         if (isEnabled && !hasSeenHaMode && isUsableInXmlPath(name))
-            home.names.modesBeforeHa.append(name);
+            home.names.modesBeforeHighAvailability.append(name);
     }
     home.isHaWorker = isHaModeName(home.eventProcessorMode.text) &&
                       files.value(u"ha.worker"_s).text != "false"_L1;
     home.names.usesStorm =
         home.isClustered && home.eventProcessorMode.text.toLower() == "distributed"_L1;
-    home.names.isInHa = home.isClustered && home.isHaWorker;
+    home.names.isHighAvailabilityWorker = home.isClustered && home.isHaWorker;
     home.names.isPresenter = isHaModeName(home.eventProcessorMode.text) && !home.isHaWorker;
 }
 
 /// Records in Home::names which datasource the node uses for each database of the plan, such as
-/// "users". All remaining datasources are recorded as `otherSources`.
+/// "users". All remaining datasources are recorded as `customDatasources`.
 void recordDatasourceNames(Home &home)
 {
     const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
@@ -203,7 +203,7 @@ void recordDatasourceNames(Home &home)
     const QList<DatasourceInfo> assignedDatasources = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
         if (std::ranges::count(assignedDatasources, source.name, &DatasourceInfo::name) == 0)
-            home.names.otherSources.append(source);
+            home.names.customDatasources.append(source);
     }
 }
 
@@ -227,9 +227,9 @@ void recordRegistryNames(Home &home)
     if (hasUsableDatasourceChain(config) && hasSeparateConfigDatabase)
         names.configRegistry = {config.instance.text, config.dbConfig.text,
                                 config.hasExpectedCacheId};
-    names.configMountInstance = hasUsableDatasourceChain(config) && !hasSeparateConfigDatabase
-                                    ? config.instance.text
-                                    : names.registry.id;
+    names.configMountInstanceId = hasUsableDatasourceChain(config) && !hasSeparateConfigDatabase
+                                      ? config.instance.text
+                                      : names.registry.id;
 }
 
 /// Stores the names of the HBase and HDFS datasources in `home.names`. Record stores that use
@@ -240,16 +240,16 @@ void collectRecordStoreNames(Home &home)
         &DatasourceInfo::name, home.datasourceNamesByStore.value(kEventStoreName).text);
     if (eventStoreDatasource != nullptr && eventStoreDatasource->type == "HBASE"_L1 &&
         isUsableInXmlPath(eventStoreDatasource->name))
-        home.names.hbaseSource = eventStoreDatasource->name;
+        home.names.hbaseDatasourceName = eventStoreDatasource->name;
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
         const DataSource *source = home.findDatasource(&DatasourceInfo::name, reference.text);
         if (source == nullptr || source == eventStoreDatasource || isEmbeddedUrl(source->url))
             continue;
         if (source->type == "HDFS"_L1 && isUsableInXmlPath(source->name))
-            home.names.hdfsSource = source->name;
+            home.names.hdfsDatasourceName = source->name;
         else if (eventStoreDatasource == nullptr || source->url.isEmpty() ||
                  source->url != eventStoreDatasource->url)
-            home.names.preservedStores.insert(store);
+            home.names.recordStoresToPreserve.insert(store);
     }
 }
 
@@ -288,7 +288,7 @@ QString recordStoreKind(const QString &implementation)
 Home readHome(PackFiles &files, const ProductProfile &profile)
 {
     Home home;
-    home.names = stockNames(profile);
+    home.names = defaultHomeNames(profile);
     readDatasources(files, home);
     readMounts(files, home);
     readRecordStores(files, profile.traits, home);
@@ -303,8 +303,8 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.sparkMaster = u"local"_s;
     const QString offset = files.value(u"launcher.offset"_s).text;
-    home.names.hasOffsetOption = offset == QString::number(offset.toInt());
-    home.names.hasSvnAlias = files.value(u"vault.sync"_s).exists;
+    home.names.hasPortOffsetOption = offset == QString::number(offset.toInt());
+    home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
     const PackDocument &cipherTextFile =
         files.document(cipherTextPath, DocumentKind::CipherText, true);

@@ -35,7 +35,7 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
 IssueDraft plannedChangeIssue(const EditTemplate &editRule, const HomeReading &home,
                               const QString &currentValue, const QString &plannedValue)
 {
-    const QString reason = profileText(editRule.op.reason);
+    const QString reason = translateProfileText(editRule.op.reason);
     const bool dependsOnGuessedRoles =
         editRule.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
     if (!editRule.issueId.isEmpty() && editRule.displayName.isEmpty() && !dependsOnGuessedRoles)

@@ -58,7 +58,7 @@ bool HomeReading::ignoresSetting(const QString &settingId) const
         parentSettingValue != values.cend())
         return !parentSettingValue->exists;
     // Only analyzers read the Spark settings (facts: spark, settings).
-    return (settingId == "server.offset"_L1 && names.hasOffsetOption) ||
+    return (settingId == "server.offset"_L1 && names.hasPortOffsetOption) ||
            (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
            (settingIdPrefix == "ha"_L1 && !isHaWorker) ||
            (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));

@@ -63,7 +63,7 @@ void importProfileSetting(ImportState &state, const EditTemplate &editRule)
     const QRegularExpressionMatch name = setting.match(editRule.op.value);
     const QString key = name.captured(1) + u'/' + name.captured(2);
     const QString settingName =
-        editRule.displayName.isEmpty() ? key : profileText(editRule.displayName);
+        editRule.displayName.isEmpty() ? key : translateProfileText(editRule.displayName);
     const QString issueId = editRule.issueId.isEmpty() ? u"import.setting"_s : editRule.issueId;
     if (key.startsWith("node/"_L1))
         return importPerNodeValue(state, name.captured(2), editRule.op.id);
@@ -152,7 +152,7 @@ void importSvnCommitterNode(ImportState &state)
 
 void importSettings(ImportState &state)
 {
-    const Facts productVariables = flagFactsFor(state.profile, {}, {});
+    const Facts productVariables = conditionFlagsFor(state.profile, {}, {});
     for (const EditTemplate &editRule : state.profile.settings) {
         if (productVariables.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))

@@ -35,7 +35,7 @@ struct DeployedPlanCache {
 /// folder. `planCache` avoids parsing the same plan again for each node.
 void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
 {
-    QList<BackupSet> backups = backupSets(home.survey.path).value_or(QList<BackupSet>());
+    QList<BackupSet> backups = listBackups(home.survey.path).value_or(QList<BackupSet>());
     backups.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
     if (backups.isEmpty())
         return;

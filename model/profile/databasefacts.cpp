@@ -19,29 +19,30 @@ struct NodeDatabase {
     QString user;
     bool isPlanned = false;
     TableCreationMethod tables = TableCreationMethod::ServerScript;
-    bool hasNodeUrl = false; ///< True if the node overrides the JDBC URL of this database.
+    bool hasNodeSpecificUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
 QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &node)
 {
-    const Database local = localRegistryDatabase(plan, node);
-    QList<NodeDatabase> databases{
-        {kLocalRegistryKey, local, jdbcUrl(plan, local), databaseUserOf(plan, local),
-         !local.isEmbedded && !(local.name.isEmpty() && local.url.isEmpty()),
-         TableCreationMethod::ServerScript, !node.databaseUrl.isEmpty()}};
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = plan.databases.*shared.member;
-        databases.append({shared.key, database, jdbcUrl(plan, database),
-                          databaseUserOf(plan, database),
-                          shared.isNeededBy(plan) && database.isPlanned(), shared.tables});
+    const Database localRegistry = localRegistryDatabase(plan, node);
+    QList<NodeDatabase> databases{{kLocalRegistryKey, localRegistry, jdbcUrl(plan, localRegistry),
+                                   databaseUserOf(plan, localRegistry),
+                                   !localRegistry.isEmbedded && !(localRegistry.name.isEmpty() &&
+                                                                  localRegistry.url.isEmpty()),
+                                   TableCreationMethod::ServerScript, !node.databaseUrl.isEmpty()}};
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        databases.append(
+            {sharedDatabase.key, database, jdbcUrl(plan, database), databaseUserOf(plan, database),
+             sharedDatabase.isNeededBy(plan) && database.isPlanned(), sharedDatabase.tables});
     }
     return databases;
 }
 
-/// Returns the name of the template flag, such as "vault.coversStores", that is true if this kind
-/// of database may have its password in Secure Vault. The kinds differ because Spark's executors
-/// read some passwords without the vault.
-QString vaultFlagName(TableCreationMethod tables)
+/// Returns the name of the template flag, such as "vault.coversStores", that is true if the
+/// password of this kind of database may be stored in Secure Vault. Analytics databases have
+/// separate flags, because Spark's executors usually cannot read passwords from the vault.
+QString vaultConditionForDatabase(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::Product || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
@@ -52,31 +53,33 @@ QString vaultFlagName(TableCreationMethod tables)
 /// Returns the JDBC URL to write. An equivalent existing URL is kept, unless it contains the user's
 /// password and a new password is being set. Keystore passwords in the existing URL are preserved,
 /// because the driver needs them.
-QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &source,
+QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &datasource,
                    bool hasPassword = true)
 {
     const bool keepsCurrentUrl =
-        isSameUrl(withoutUrlPassword(source.url), nodeDatabase.url) &&
-        !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).urlContainedPassword);
-    return keepsCurrentUrl ? source.url : withKeystorePasswords(nodeDatabase.url, source.url);
+        isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url) &&
+        !(hasPassword && readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword);
+    return keepsCurrentUrl ? datasource.url
+                           : withKeystorePasswords(nodeDatabase.url, datasource.url);
 }
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
-/// Returns an empty string if the datasource gets another user on the plan's first database
-/// connection and no password was supplied.
+/// Returns an empty string if the database user changes, the database uses the plan's first
+/// connection, and no password was supplied.
 std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const ClusterPlan &plan,
-                                       const Secrets &secrets, const DatasourceInfo &source)
+                                       const Secrets &secrets, const DatasourceInfo &datasource)
 {
-    const QString ownPasswordName = databasePasswordName(nodeDatabase.key);
-    if (secrets.contains(ownPasswordName))
-        return secrets.value(ownPasswordName);
+    const QString datasourcePasswordName = databasePasswordName(nodeDatabase.key);
+    if (secrets.contains(datasourcePasswordName))
+        return secrets.value(datasourcePasswordName);
     const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
-    // A datasource that already signs in as its own user, rather than as the user of the plan's
-    // database connection, keeps its existing password.
-    const bool isUserChanged = effectiveUser(source.url, source.user) != nodeDatabase.user &&
-                               (nodeDatabase.hasNodeUrl || nodeDatabase.database.url.isEmpty());
+    // Keep the existing password if the datasource's user does not change and is not the user
+    // of the plan's database connection. The connection's password belongs to another user.
+    const bool isUserChanged =
+        effectiveUser(datasource.url, datasource.user) != nodeDatabase.user &&
+        (nodeDatabase.hasNodeSpecificUrl || nodeDatabase.database.url.isEmpty());
     const bool isNodeUrlUnchanged =
-        nodeDatabase.hasNodeUrl && urlToWrite(nodeDatabase, source) == source.url;
+        nodeDatabase.hasNodeSpecificUrl && urlToWrite(nodeDatabase, datasource) == datasource.url;
     if (!isUserChanged && (isNodeUrlUnchanged || nodeDatabase.user != connection.user))
         return std::nullopt;
     const std::optional<QString> password = findConnectionPassword(plan, secrets, connection);
@@ -86,70 +89,78 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
 /// Adds the template variables for a datasource's password and its Secure Vault alias. A vault that
 /// is already encrypted gets no new alias, because the new plain-text password would make the
 /// server fail to start (facts: vault, ciphertool.sh).
-void addPasswordFacts(Facts &facts, const NodeDatabase &nodeDatabase, const DatasourceInfo &source,
-                      std::optional<QString> password)
+void addPasswordVariables(Facts &facts, const NodeDatabase &nodeDatabase,
+                          const DatasourceInfo &datasource, std::optional<QString> password)
 {
     facts.flags[nodeDatabase.key + u".keepsVariable"_s] =
-        nodeDatabase.isPlanned && password && !source.variable.isEmpty();
+        nodeDatabase.isPlanned && password && !datasource.variable.isEmpty();
     // Keep a ${name} placeholder, which the server resolves at startup (facts: files, values).
-    if (!source.variable.isEmpty())
+    if (!datasource.variable.isEmpty())
         password.reset();
-    const bool hasAlias = !source.alias.isEmpty();
-    const bool needsNewAlias =
-        !hasAlias && source.variable.isEmpty() &&
-        facts.satisfies(vaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
-    const bool isInVault = needsNewAlias || (hasAlias && facts.satisfies(u"vault.isOn"_s));
+    const bool hasVaultAlias = !datasource.alias.isEmpty();
+    const bool needsNewVaultAlias =
+        !hasVaultAlias && datasource.variable.isEmpty() &&
+        facts.satisfies(vaultConditionForDatabase(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
+    const bool isPasswordInVault =
+        needsNewVaultAlias || (hasVaultAlias && facts.satisfies(u"vault.isOn"_s));
     facts.texts[nodeDatabase.key + u".alias"_s] =
-        hasAlias ? source.alias : u"Datasources.%1.Configuration.Password"_s.arg(source.name);
+        hasVaultAlias ? datasource.alias
+                      : u"Datasources.%1.Configuration.Password"_s.arg(datasource.name);
     facts.texts[nodeDatabase.key + u".password"_s] =
-        isInVault ? kVaultPasswordPlaceholder : password.value_or(QString());
+        isPasswordInVault ? kVaultPasswordPlaceholder : password.value_or(QString());
     facts.texts[nodeDatabase.key + u".plainPassword"_s] = password.value_or(QString());
     facts.flags[nodeDatabase.key + u".hasPassword"_s] = password.has_value();
-    facts.flags[nodeDatabase.key + u".getsAlias"_s] = needsNewAlias;
-    facts.flags[nodeDatabase.key + u".isInVault"_s] = isInVault;
+    facts.flags[nodeDatabase.key + u".getsAlias"_s] = needsNewVaultAlias;
+    facts.flags[nodeDatabase.key + u".isInVault"_s] = isPasswordInVault;
 }
 
-void addDatasourceFacts(Facts &facts, const NodeDatabase &nodeDatabase,
-                        const DatasourceInfo &source, const DatabaseConnection &connection)
+void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
+                            const DatasourceInfo &datasource, const DatabaseConnection &connection)
 {
-    const QString key = nodeDatabase.key + u'.';
-    const QString url = urlToWrite(nodeDatabase, source, facts.satisfies(key + u"hasPassword"_s));
-    // Keep the datasource's user element if the effective user is correct. The element may differ,
-    // because a user in the URL can take precedence over it.
-    const bool keepsCurrentUser = !source.user.isEmpty() && url == source.url &&
-                                  effectiveUser(source.url, source.user) == nodeDatabase.user;
-    const DatabaseType *currentType = databaseTypeOf(source.url);
-    const DatabaseType *plannedType = databaseTypeOf(nodeDatabase.url);
-    const DatabaseType &type = plannedType == nullptr ? *connection.type : *plannedType;
+    const QString variablePrefix = nodeDatabase.key + u'.';
+    const QString url =
+        urlToWrite(nodeDatabase, datasource, facts.satisfies(variablePrefix + u"hasPassword"_s));
+    // Leave the datasource's <username> unchanged if it already signs in as the planned user. A
+    // user name inside the JDBC URL can override <username>, so <username> may name someone else.
+    const bool keepsCurrentUser =
+        !datasource.user.isEmpty() && url == datasource.url &&
+        effectiveUser(datasource.url, datasource.user) == nodeDatabase.user;
+    const DatabaseType *currentDatabaseType = databaseTypeOf(datasource.url);
+    const DatabaseType *plannedDatabaseType = databaseTypeOf(nodeDatabase.url);
+    const DatabaseType &type =
+        plannedDatabaseType == nullptr ? *connection.type : *plannedDatabaseType;
     const bool isDb2 = nodeDatabase.url.startsWith(kDb2Scheme);
-    facts.texts[key + u"source"_s] = source.name;
-    facts.texts[key + u"jndiName"_s] = source.jndiName;
-    facts.texts[key + u"url"_s] = url;
-    facts.texts[key + u"user"_s] = keepsCurrentUser ? source.user : nodeDatabase.user;
-    facts.texts[key + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
-    facts.texts[key + u"validationQuery"_s] = isDb2 ? kDb2ValidationQuery : type.validationQuery;
-    facts.flags[key + u"isPlanned"_s] = nodeDatabase.isPlanned && source.file.isEmpty();
+    facts.texts[variablePrefix + u"source"_s] = datasource.name;
+    facts.texts[variablePrefix + u"jndiName"_s] = datasource.jndiName;
+    facts.texts[variablePrefix + u"url"_s] = url;
+    facts.texts[variablePrefix + u"user"_s] =
+        keepsCurrentUser ? datasource.user : nodeDatabase.user;
+    facts.texts[variablePrefix + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
+    facts.texts[variablePrefix + u"validationQuery"_s] =
+        isDb2 ? kDb2ValidationQuery : type.validationQuery;
+    facts.flags[variablePrefix + u"isPlanned"_s] =
+        nodeDatabase.isPlanned && datasource.file.isEmpty();
     // Replace the connection pool's validation query only if the database type changes. The query
     // in the original files already works with MySQL.
-    facts.flags[key + u"needsQuery"_s] =
-        isDb2 ? !source.url.startsWith(kDb2Scheme)
-              : currentType != &type && (currentType != nullptr || !isMySql(type));
+    facts.flags[variablePrefix + u"needsQuery"_s] =
+        isDb2 ? !datasource.url.startsWith(kDb2Scheme)
+              : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
     // The profiles contain workarounds for SQL Server and PostgreSQL. Enable them only when a
     // datasource switches to that database type: an existing database already has its tables, and
     // its server may be too old for the workarounds.
-    const bool isTypeChanged = nodeDatabase.isPlanned && currentType != &type;
+    const bool isDatabaseTypeChanged = nodeDatabase.isPlanned && currentDatabaseType != &type;
     const bool isRecordStore = nodeDatabase.tables == TableCreationMethod::Product;
     facts.flags[u"spark.comesToSqlServer"_s] |=
-        isTypeChanged && type.name == "sqlserver"_L1 &&
+        isDatabaseTypeChanged && type.name == "sqlserver"_L1 &&
         (isRecordStore || nodeDatabase.tables == TableCreationMethod::SparkScripts);
     facts.flags[u"spark.comesToPostgreSql"_s] |=
-        isTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
+        isDatabaseTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
 }
 
 /// Adds the template variables for a <remoteInstance> element of registry.xml. The element's
 /// cacheId is exactly "user@URL" of its datasource (facts: registry, cacheid).
-void addRegistryInstanceFacts(Facts &facts, const QString &key,
-                              const RegistryInstanceInfo &instance)
+void addRegistryInstanceVariables(Facts &facts, const QString &key,
+                                  const RegistryInstanceInfo &instance)
 {
     facts.texts[key + u".instance"_s] = instance.id;
     facts.texts[key + u".configuration"_s] = instance.configuration;
@@ -160,39 +171,41 @@ void addRegistryInstanceFacts(Facts &facts, const QString &key,
 
 } // namespace
 
-HomeNames stockNames(const ProductProfile &profile)
+HomeNames defaultHomeNames(const ProductProfile &profile)
 {
     const auto datasourceNamed = [](const QString &name) {
         return DatasourceInfo{name, u"jdbc/"_s + name};
     };
     HomeNames names;
     names.sources.insert(kLocalRegistryKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
-    for (const SharedDatabase &shared : sharedDatabases())
-        names.sources.insert(shared.key, {shared.datasourceName, shared.jndiName});
+    for (const SharedDatabase &sharedDatabase : sharedDatabases())
+        names.sources.insert(sharedDatabase.key,
+                             {sharedDatabase.datasourceName, sharedDatabase.jndiName});
     names.sources.insert(u"users"_s, datasourceNamed(profile.traits.userDataSource));
     names.sources.insert(u"registry"_s, datasourceNamed(profile.traits.registryDataSource));
     names.registry = {u"gov"_s, u"govregistry"_s};
     names.configRegistry = {u"config"_s, u"configregistry"_s};
-    names.configMountInstance = names.registry.id;
+    names.configMountInstanceId = names.registry.id;
     names.sparkMaster = profile.traits.sparkMaster;
     return names;
 }
 
-void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
-                      const Secrets &secrets, const HomeNames &names)
+void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
+                          const Secrets &secrets, const HomeNames &installedSettings)
 {
     for (const NodeDatabase &nodeDatabase : databasesOfNode(plan, node)) {
-        const DatasourceInfo source = names.sources.value(nodeDatabase.key);
-        addPasswordFacts(facts, nodeDatabase, source,
-                         passwordToWrite(nodeDatabase, plan, secrets, source));
-        addDatasourceFacts(facts, nodeDatabase, source, plan.connectionOf(nodeDatabase.database));
+        const DatasourceInfo datasource = installedSettings.sources.value(nodeDatabase.key);
+        addPasswordVariables(facts, nodeDatabase, datasource,
+                             passwordToWrite(nodeDatabase, plan, secrets, datasource));
+        addDatasourceVariables(facts, nodeDatabase, datasource,
+                               plan.connectionOf(nodeDatabase.database));
     }
-    addRegistryInstanceFacts(facts, u"registry"_s, names.registry);
-    addRegistryInstanceFacts(facts, u"configRegistry"_s, names.configRegistry);
+    addRegistryInstanceVariables(facts, u"registry"_s, installedSettings.registry);
+    addRegistryInstanceVariables(facts, u"configRegistry"_s, installedSettings.configRegistry);
     const QString &path = plan.registry.configPath;
     facts.texts[u"configMount.instance"_s] = facts.satisfies(u"configRegistry.isPlanned"_s)
-                                                 ? names.configRegistry.id
-                                                 : names.configMountInstance;
+                                                 ? installedSettings.configRegistry.id
+                                                 : installedSettings.configMountInstanceId;
     facts.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMount : path;
     facts.texts[u"mount.overwrite"_s] =
         plan.registry.mount == MountKind::Virtual ? u"virtual"_s : u"true"_s;
@@ -200,16 +213,17 @@ void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &nod
     facts.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
 }
 
-QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &plan)
+QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan)
 {
     NodePlan analyzer;
     analyzer.roles = Role::Analyzer;
-    const Facts facts = flagFactsFor(profile, plan, analyzer);
+    const Facts facts = conditionFlagsFor(profile, plan, analyzer);
     QStringList files;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.isNeededBy(plan) && !facts.satisfies(vaultFlagName(shared.tables)) &&
-            !files.contains(shared.datasourceFile))
-            files.append(shared.datasourceFile);
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        if (sharedDatabase.isNeededBy(plan) &&
+            !facts.satisfies(vaultConditionForDatabase(sharedDatabase.tables)) &&
+            !files.contains(sharedDatabase.datasourceFile))
+            files.append(sharedDatabase.datasourceFile);
     }
     return files;
 }

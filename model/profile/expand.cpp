@@ -8,37 +8,42 @@ namespace {
 /// indexes hold placeholder names. The first and last entries are always literal text.
 QStringList splitAtPlaceholders(const QString &text)
 {
-    QStringList parts;
+    QStringList literalsAndPlaceholders;
     qsizetype literalStart = 0;
     for (qsizetype start = text.indexOf(u"${"); start >= 0;
          start = text.indexOf(u"${", literalStart)) {
         const qsizetype end = text.indexOf(u'}', start);
         if (end < 0)
             break;
-        parts << text.sliced(literalStart, start - literalStart)
-              << text.sliced(start + 2, end - start - 2);
+        literalsAndPlaceholders << text.sliced(literalStart, start - literalStart)
+                                << text.sliced(start + 2, end - start - 2);
         literalStart = end + 1;
     }
-    return parts << text.mid(literalStart);
+    return literalsAndPlaceholders << text.mid(literalStart);
 }
 
-QString joinWithValues(const QStringList &parts, const Facts &facts, const TextMap &item,
-                       bool isXml)
+QString substitutePlaceholders(const QStringList &literalsAndPlaceholders, const Facts &facts,
+                               const TextMap &loopVariables, bool shouldEscapeForXml)
 {
-    QString text = parts.first();
-    for (qsizetype i = 1; i < parts.size(); i += 2) {
-        const QString value = (parts[i].startsWith(u"item.") ? item : facts.texts).value(parts[i]);
-        text.append(isXml ? escapedForXml(value) : value).append(parts[i + 1]);
+    QString text = literalsAndPlaceholders.first();
+    for (qsizetype i = 1; i < literalsAndPlaceholders.size(); i += 2) {
+        const QString value =
+            (literalsAndPlaceholders[i].startsWith(u"item.") ? loopVariables : facts.texts)
+                .value(literalsAndPlaceholders[i]);
+        text.append(shouldEscapeForXml ? escapedForXml(value) : value)
+            .append(literalsAndPlaceholders[i + 1]);
     }
     return text;
 }
 
-EditOp fillEditPlaceholders(EditOp op, const Facts &facts, const TextMap &item)
+EditOp fillEditPlaceholders(EditOp op, const Facts &facts, const TextMap &loopVariables)
 {
-    op.location = joinWithValues(splitAtPlaceholders(op.location), facts, item, false);
-    op.insertAfter = joinWithValues(splitAtPlaceholders(op.insertAfter), facts, item, false);
-    op.value =
-        joinWithValues(splitAtPlaceholders(op.value), facts, item, op.verb == EditVerb::Ensure);
+    op.location =
+        substitutePlaceholders(splitAtPlaceholders(op.location), facts, loopVariables, false);
+    op.insertAfter =
+        substitutePlaceholders(splitAtPlaceholders(op.insertAfter), facts, loopVariables, false);
+    op.value = substitutePlaceholders(splitAtPlaceholders(op.value), facts, loopVariables,
+                                      op.verb == EditVerb::Ensure);
     return op;
 }
 
@@ -46,34 +51,35 @@ EditOp fillEditPlaceholders(EditOp op, const Facts &facts, const TextMap &item)
 
 QStringList placeholdersIn(const QString &text)
 {
-    const QStringList parts = splitAtPlaceholders(text);
+    const QStringList literalsAndPlaceholders = splitAtPlaceholders(text);
     QStringList names;
-    for (qsizetype i = 1; i < parts.size(); i += 2)
-        names.append(parts[i]);
+    for (qsizetype i = 1; i < literalsAndPlaceholders.size(); i += 2)
+        names.append(literalsAndPlaceholders[i]);
     return names;
 }
 
 QString fillPlaceholders(const QString &text, const Facts &facts)
 {
-    return joinWithValues(splitAtPlaceholders(text), facts, {}, false);
+    return substitutePlaceholders(splitAtPlaceholders(text), facts, {}, false);
 }
 
 QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts)
 {
     QList<EditOp> ops;
-    for (const EditTemplate &edit : file.edits) {
-        if (!facts.satisfies(edit.condition))
+    for (const EditTemplate &editRule : file.edits) {
+        if (!facts.satisfies(editRule.condition))
             continue;
-        const QList<TextMap> items = facts.lists.value(edit.forEach, {TextMap()});
-        if (edit.op.verb == EditVerb::SetChildren) {
-            EditOp &op = ops.emplaceBack(fillEditPlaceholders(edit.op, facts, {}));
+        const QList<TextMap> loopIterations = facts.lists.value(editRule.forEach, {TextMap()});
+        if (editRule.op.verb == EditVerb::SetChildren) {
+            EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, facts, {}));
             op.value.clear();
-            const QStringList fragment = splitAtPlaceholders(edit.op.value);
-            for (const TextMap &item : items)
-                op.items.append(joinWithValues(fragment, facts, item, true));
+            const QStringList fragmentSegments = splitAtPlaceholders(editRule.op.value);
+            for (const TextMap &loopVariables : loopIterations)
+                op.items.append(
+                    substitutePlaceholders(fragmentSegments, facts, loopVariables, true));
         } else {
-            for (const TextMap &item : items)
-                ops.append(fillEditPlaceholders(edit.op, facts, item));
+            for (const TextMap &loopVariables : loopIterations)
+                ops.append(fillEditPlaceholders(editRule.op, facts, loopVariables));
         }
     }
     return ops;

@@ -37,7 +37,7 @@ struct Facts {
 class NodeFactsBuilder {
 public:
     NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
-                     const HomeNames &names);
+                     const HomeNames &installedSettings);
 
     /// Returns all template variables for `node`.
     Facts forNode(const NodePlan &node) const;
@@ -46,9 +46,10 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
-    const HomeNames &m_names;
-    Facts m_sharedFacts;
-    QList<TextMap> m_members; ///< The address and Hazelcast port of each node, in plan order.
+    const HomeNames &m_installedSettings;
+    Facts m_clusterWideVariables;
+    QList<TextMap>
+        m_memberAddresses; ///< The address and Hazelcast port of each node, in plan order.
 };
 
 /// Returns the template variables for a node that is built from the unchanged product pack. They
@@ -57,11 +58,12 @@ Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const Nod
 
 /// Returns only the boolean template variables that depend on the product, the cluster-wide
 /// settings and the node's roles. This is much cheaper than factsFor() for a plan with many nodes.
-Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
+Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &node);
 
 /// Returns every template variable with an example value, and at least one item in each list. The
 /// profile reader uses the result to reject unknown variable names.
-const Facts &factsWithAllNames();
+const Facts &exampleTemplateVariables();
 
 /// Returns the names of all ${name} placeholders in `text`.
 QStringList placeholdersIn(const QString &text);
@@ -78,12 +80,12 @@ QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts);
 
 /// Adds the template variables for each datasource, such as "users.url" and "users.isPlanned", and
 /// for the registry mounts. `facts` must already contain the "vault.*" flags.
-void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
-                      const Secrets &secrets, const HomeNames &names);
+void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
+                          const Secrets &secrets, const HomeNames &installedSettings);
 
 /// Returns the names of the datasource files whose passwords remain plain text on analyzers
 /// although the plan uses Secure Vault. Spark's executors cannot decrypt them
 /// (facts: vault, spark).
-QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &plan);
+QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -12,7 +12,7 @@ struct DatasourceInfo {
     QString name;
     /// The JNDI name, by which registry.xml, user-mgt.xml and metrics.xml refer to the datasource.
     QString jndiName;
-    /// The currently configured JDBC URL. Empty in the result of stockNames().
+    /// The currently configured JDBC URL. Empty in the result of defaultHomeNames().
     QString url = {};
     /// The name of the file that defines the datasource. In HomeNames::sources, it is empty if the
     /// datasource is in the file where the product profile expects it.
@@ -40,31 +40,31 @@ struct HomeNames {
     /// The datasources, keyed by purpose, such as "local" or "users".
     QMap<QString, DatasourceInfo> sources;
     /// The remaining datasources, which belong to no database of the plan.
-    QList<DatasourceInfo> otherSources;
+    QList<DatasourceInfo> customDatasources;
     /// The name of the HBase datasource of the event store.
-    QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
-    QString hdfsSource = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
+    QString hbaseDatasourceName = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
+    QString hdfsDatasourceName = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
     /// The registry instance that is mounted at /_system/governance.
     RegistryInstanceInfo registry;
     /// The registry instance that is mounted at /_system/config if that has a separate database.
     RegistryInstanceInfo configRegistry;
     /// The ID of the instance that is mounted at /_system/config if both mounts share a database.
-    QString configMountInstance;
-    /// The analytics record stores, such as "EVENT_STORE_WO", that already have their own
-    /// cluster-wide datasource instead of that of EVENT_STORE. A deployment leaves them unchanged.
-    QSet<QString> preservedStores;
+    QString configMountInstanceId;
+    /// The analytics record stores, such as "EVENT_STORE_WO", that a deployment leaves unchanged
+    /// because they already use a cluster-wide datasource other than that of EVENT_STORE.
+    QSet<QString> recordStoresToPreserve;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
     QHash<QString, qint64> members;
     /// The names of the enabled <mode> elements that come before the high-availability mode in
     /// event-processor.xml.
-    QStringList modesBeforeHa;
+    QStringList modesBeforeHighAvailability;
     /// True if clustering is enabled or a custom membership scheme is configured.
     bool hasMemberDiscovery = false;
     /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
     bool isVaultEncrypted = false;
-    bool hasSvnAlias = false;
+    bool hasSvnVaultAlias = false;
     /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
     int taskServerCount = -1;
 
@@ -75,9 +75,9 @@ struct HomeNames {
     /// True if the event processor runs in distributed mode on Apache Storm.
     bool usesStorm = false;
     /// True if the launcher passes -DportOffset, which overrides the port offset in carbon.xml.
-    bool hasOffsetOption = false;
+    bool hasPortOffsetOption = false;
     /// True if the node already runs the event processor as a high-availability (HA) worker.
-    bool isInHa = false;
+    bool isHighAvailabilityWorker = false;
     /// True if the event processor is in high-availability mode as a presenter, not as a worker
     /// (facts: event processing, modes).
     bool isPresenter = false;
@@ -87,6 +87,6 @@ struct HomeNames {
 
 /// Returns the datasource and registry names for a node that is built from the unchanged product
 /// pack, including default names for those that a deployment adds.
-HomeNames stockNames(const ProductProfile &profile);
+HomeNames defaultHomeNames(const ProductProfile &profile);
 
 } // namespace das

@@ -19,16 +19,16 @@ constexpr int kMaxPortOffset = 1000;
 QList<EffectivePort> effectivePorts(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node)
 {
-    const Facts facts = flagFactsFor(profile, plan, node);
+    const Facts facts = conditionFlagsFor(profile, plan, node);
     QList<EffectivePort> ports;
     ports.append({u"hazelcast"_s, node.port, u"cluster"_s,
                   Text::tr("Cluster membership (Hazelcast)"), false});
     for (const PortTemplate &port : profile.ports) {
         if (!facts.satisfies(port.condition))
             continue;
-        const bool followsOffset = facts.satisfies(port.offsetCondition);
-        ports.append({port.id, port.number + (followsOffset ? node.portOffset : 0), port.usedBy,
-                      profileText(port.description), followsOffset});
+        const bool isShiftedByPortOffset = facts.satisfies(port.offsetCondition);
+        ports.append({port.id, port.number + (isShiftedByPortOffset ? node.portOffset : 0),
+                      port.usedBy, translateProfileText(port.description), isShiftedByPortOffset});
     }
     return ports;
 }
@@ -44,60 +44,61 @@ QList<EffectivePort> FreePorts::portsOf(const NodePlan &node) const
     if (m_profile == nullptr)
         return {{u"hazelcast"_s, node.port, {}, {}, false}};
     const int cacheKey = int(node.roles.toInt()) * 2 + (isHaWorker(m_plan, node) ? 1 : 0);
-    auto cached = m_portCache.constFind(cacheKey);
-    if (cached == m_portCache.constEnd()) {
+    auto cacheEntry = m_portCacheByRoles.constFind(cacheKey);
+    if (cacheEntry == m_portCacheByRoles.constEnd()) {
         NodePlan nodeWithoutOffset = node;
         nodeWithoutOffset.portOffset = 0;
-        cached =
-            m_portCache.insert(cacheKey, effectivePorts(*m_profile, m_plan, nodeWithoutOffset));
+        cacheEntry = m_portCacheByRoles.insert(
+            cacheKey, effectivePorts(*m_profile, m_plan, nodeWithoutOffset));
     }
-    QList<EffectivePort> ports = *cached;
+    QList<EffectivePort> ports = *cacheEntry;
     for (EffectivePort &port : ports)
-        port.number += port.followsOffset ? node.portOffset : 0;
+        port.number += port.isShiftedByPortOffset ? node.portOffset : 0;
     ports.first().number = node.port;
     return ports;
 }
 
-QSet<int> FreePorts::portsOfOtherNodesOnHost(qsizetype index) const
+QSet<int> FreePorts::portsOfOtherNodesOnHost(qsizetype nodeIndex) const
 {
-    QSet<int> usedPorts;
-    const QString host = m_plan.nodes[index].ip.trimmed();
+    QSet<int> occupiedPorts;
+    const QString host = m_plan.nodes[nodeIndex].ip.trimmed();
     for (qsizetype i = 0; i < m_plan.nodes.size(); ++i) {
-        if (i == index || host.isEmpty() || m_plan.nodes[i].ip.trimmed() != host)
+        if (i == nodeIndex || host.isEmpty() || m_plan.nodes[i].ip.trimmed() != host)
             continue;
         for (const EffectivePort &port : portsOf(m_plan.nodes[i]))
-            usedPorts.insert(port.number);
+            occupiedPorts.insert(port.number);
     }
-    return usedPorts;
+    return occupiedPorts;
 }
 
-std::optional<int> FreePorts::findFreeClusterPort(qsizetype index) const
+std::optional<int> FreePorts::findFreeClusterPort(qsizetype nodeIndex) const
 {
-    const NodePlan &node = m_plan.nodes[index];
-    QSet<int> usedPorts = portsOfOtherNodesOnHost(index);
+    const NodePlan &node = m_plan.nodes[nodeIndex];
+    QSet<int> occupiedPorts = portsOfOtherNodesOnHost(nodeIndex);
     for (const EffectivePort &port : portsOf(node).sliced(1))
-        usedPorts.insert(port.number);
-    int number = isPort(node.port) ? node.port : kDefaultHazelcastPort;
-    while (usedPorts.contains(number))
-        ++number;
-    return isPort(number) ? std::optional(number) : std::nullopt;
+        occupiedPorts.insert(port.number);
+    int candidatePort = isPort(node.port) ? node.port : kDefaultHazelcastPort;
+    while (occupiedPorts.contains(candidatePort))
+        ++candidatePort;
+    return isPort(candidatePort) ? std::optional(candidatePort) : std::nullopt;
 }
 
-std::optional<int> FreePorts::findFreeOffset(qsizetype index) const
+std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
 {
-    const QSet<int> usedPorts = portsOfOtherNodesOnHost(index);
-    NodePlan node = m_plan.nodes[index];
-    for (node.portOffset = stockOffset(); node.portOffset <= kMaxPortOffset; ++node.portOffset) {
+    const QSet<int> occupiedPorts = portsOfOtherNodesOnHost(nodeIndex);
+    NodePlan node = m_plan.nodes[nodeIndex];
+    for (node.portOffset = defaultPortOffset(); node.portOffset <= kMaxPortOffset;
+         ++node.portOffset) {
         QSet<int> nodePorts;
-        const auto isFree = [&](const EffectivePort &port) {
+        const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
             // The first port is the Hazelcast port. Allow it to collide with another node's port,
             // because no port offset can change it.
             return !isDuplicate && isPort(port.number) &&
-                   (nodePorts.size() == 1 || !usedPorts.contains(port.number));
+                   (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };
-        if (std::ranges::all_of(portsOf(node), isFree))
+        if (std::ranges::all_of(portsOf(node), isPortFree))
             return node.portOffset;
     }
     return std::nullopt;
@@ -106,18 +107,18 @@ std::optional<int> FreePorts::findFreeOffset(qsizetype index) const
 void FreePorts::assignPorts(NodePlan &node)
 {
     node.port = kDefaultHazelcastPort;
-    node.portOffset = stockOffset();
+    node.portOffset = defaultPortOffset();
     m_plan.nodes.append(node);
-    const qsizetype index = m_plan.nodes.size() - 1;
-    NodePlan &addedNode = m_plan.nodes[index];
+    const qsizetype nodeIndex = m_plan.nodes.size() - 1;
+    NodePlan &addedNode = m_plan.nodes[nodeIndex];
     // Keep the default offset if no offset is free, which happens when the colliding ports are
     // not affected by the port offset.
-    addedNode.portOffset = findFreeOffset(index).value_or(node.portOffset);
-    addedNode.port = findFreeClusterPort(index).value_or(node.port);
+    addedNode.portOffset = findFreePortOffset(nodeIndex).value_or(node.portOffset);
+    addedNode.port = findFreeClusterPort(nodeIndex).value_or(node.port);
     node = addedNode;
 }
 
-int FreePorts::stockOffset() const
+int FreePorts::defaultPortOffset() const
 {
     return m_profile == nullptr ? 0 : m_profile->traits.portOffset;
 }

@@ -21,13 +21,13 @@ inline bool isPort(int number)
 struct EffectivePort {
     /// The ID of the port in the product profile, or "hazelcast" for the Hazelcast port.
     QString id;
-    /// The port number, including the node's port offset if `followsOffset` is true.
+    /// The port number, including the node's port offset if `isShiftedByPortOffset` is true.
     int number = 0;
     /// Who connects to the port, such as "cluster" or "clients". See PortTemplate::usedBy.
     QString audience;
     /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
     QString description;
-    bool followsOffset = true;
+    bool isShiftedByPortOffset = true;
 
     bool operator==(const EffectivePort &) const = default;
 };
@@ -44,26 +44,26 @@ public:
 
     /// Returns effectivePorts() for `node`, using a cache shared by all nodes with the same roles.
     QList<EffectivePort> portsOf(const NodePlan &node) const;
-    /// Returns the first free Hazelcast port on the host of the node at `index`, starting at its
-    /// configured port. Returns std::nullopt if no port up to 65535 is free.
-    std::optional<int> findFreeClusterPort(qsizetype index) const;
+    /// Returns the first free Hazelcast port on the host of the node at `nodeIndex`, starting at
+    /// its configured port. Returns std::nullopt if no port up to 65535 is free.
+    std::optional<int> findFreeClusterPort(qsizetype nodeIndex) const;
     /// Returns the smallest port offset, starting at the product's default, at which the ports of
-    /// the node at `index` collide with no port on its host.
+    /// the node at `nodeIndex` collide with no port on its host.
     /// Returns std::nullopt if none up to 1000 fits.
-    std::optional<int> findFreeOffset(qsizetype index) const;
+    std::optional<int> findFreePortOffset(qsizetype nodeIndex) const;
     /// Assigns the default or next free Hazelcast port and port offset to a new node. The node is
     /// remembered, so that later nodes on the same host get different ports.
     void assignPorts(NodePlan &node);
 
 private:
-    QSet<int> portsOfOtherNodesOnHost(qsizetype index) const;
-    int stockOffset() const;
+    QSet<int> portsOfOtherNodesOnHost(qsizetype nodeIndex) const;
+    int defaultPortOffset() const;
 
     ClusterPlan m_plan;
     const ProductProfile *m_profile;
     /// Caches a node's ports at port offset 0. The key encodes the node's roles and whether it is a
     /// high-availability worker, because those determine the ports.
-    mutable QHash<int, QList<EffectivePort>> m_portCache;
+    mutable QHash<int, QList<EffectivePort>> m_portCacheByRoles;
 };
 
 /// Returns effectivePorts() for each node, in plan order. The lists are empty if `profile` is null.

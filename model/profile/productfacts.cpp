@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-static void initFactResources()
+static void initDocumentationResources()
 {
     Q_INIT_RESOURCE(facts);
 }
@@ -18,26 +18,27 @@ namespace {
 
 /// Parses a Markdown page of product documentation, which starts with "# Topic". Appends one
 /// ProductFact to `facts` for each "## Heading" section.
-void appendFactsOfPage(const QString &page, QList<ProductFact> &facts)
+void appendDocumentationSections(const QString &page, QList<ProductFact> &facts)
 {
-    const QStringList parts = page.split(u"\n## "_s);
-    const QString topic = parts.first().section(u'\n', 0, 0).mid(2).toLower();
-    for (const QString &part : parts.mid(1)) {
-        const QString title = part.section(u'\n', 0, 0);
-        facts.append({topic + u", "_s + title.toLower(), title, part.section(u'\n', 1).trimmed()});
+    const QStringList sections = page.split(u"\n## "_s);
+    const QString topic = sections.first().section(u'\n', 0, 0).mid(2).toLower();
+    for (const QString &markdownSection : sections.mid(1)) {
+        const QString title = markdownSection.section(u'\n', 0, 0);
+        facts.append({topic + u", "_s + title.toLower(), title,
+                      markdownSection.section(u'\n', 1).trimmed()});
     }
 }
 
-QList<ProductFact> readFactPages()
+QList<ProductFact> readDocumentationPages()
 {
-    initFactResources();
+    initDocumentationResources();
     const QDir folder(u":/das/facts"_s);
     QList<ProductFact> facts;
     for (const QString &name : folder.entryList(QDir::Files, QDir::Name)) {
         QFile file(folder.filePath(name));
         if (!file.open(QIODevice::ReadOnly))
             qFatal("%s", qUtf8Printable(file.errorString()));
-        appendFactsOfPage(QString::fromUtf8(file.readAll()), facts);
+        appendDocumentationSections(QString::fromUtf8(file.readAll()), facts);
     }
     return facts;
 }
@@ -46,15 +47,15 @@ QList<ProductFact> readFactPages()
 
 const QList<ProductFact> &productFacts()
 {
-    static const QList<ProductFact> facts = readFactPages();
+    static const QList<ProductFact> facts = readDocumentationPages();
     return facts;
 }
 
 const ProductFact *findProductFact(QStringView name)
 {
     const QList<ProductFact> &facts = productFacts();
-    const auto found = std::ranges::find(facts, name, &ProductFact::name);
-    return found == facts.end() ? nullptr : &*found;
+    const auto matchingSection = std::ranges::find(facts, name, &ProductFact::name);
+    return matchingSection == facts.end() ? nullptr : &*matchingSection;
 }
 
 } // namespace das

@@ -4,7 +4,7 @@
 
 namespace das {
 
-QString profileText(const QString &text)
+QString translateProfileText(const QString &text)
 {
     return QCoreApplication::translate("profile", text.toUtf8().constData());
 }

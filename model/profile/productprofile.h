@@ -38,10 +38,11 @@ struct EditTemplate {
     /// The value in the original files, if it is known. A trailing "*" matches any suffix
     /// (facts: files, original settings).
     std::optional<QString> stockValue;
-    /// The ID of the issue that the import reports if a node's value differs from the plan or, when
-    /// `displayName` is set, from the other nodes.
+    /// The ID of the issue to report if importing a cluster finds an unexpected value for this
+    /// setting. The value is compared between nodes if `displayName` is set, or else with the plan.
     QString issueId;
-    /// The display name of a value that the nodes have in common, such as "the cluster domain".
+    /// The name shown to the user for a setting that must be equal on all nodes, such as "the
+    /// cluster domain".
     QString displayName;
 };
 
@@ -85,7 +86,7 @@ struct PortTemplate {
 };
 
 /// Translates the text of a profile's `why` or `what` attribute into the application's language.
-QString profileText(const QString &text);
+QString translateProfileText(const QString &text);
 
 /// Properties that differ between product versions and cannot be expressed as file edits.
 struct ProductTraits {
@@ -122,7 +123,7 @@ struct ProductTraits {
     bool executorsReadVault = false;
     /// True if the password of the statistics database can be in Secure Vault even though Spark's
     /// executors cannot read the vault (facts: vault, spark).
-    bool statisticsInVault = false;
+    bool canEncryptStatisticsPassword = false;
     /// True if the product pack has the files that ciphertool.sh needs
     /// (facts: vault, ciphertool.sh).
     bool hasCipherTool = true;

@@ -30,7 +30,7 @@ QStringList profileIds()
     return ids;
 }
 
-Result<QByteArray> readPart(const QString &name)
+Result<QByteArray> readIncludedFile(const QString &name)
 {
     return readFile(kProfileFolder + u"parts/"_s + name + u".xml"_s);
 }
@@ -41,7 +41,7 @@ Result<ProductProfile> loadProfile(const QString &id)
     const Result<QByteArray> bytes = readFile(kProfileFolder + name);
     if (!bytes)
         return tl::unexpected(bytes.error());
-    Result<ProductProfile> profile = readProfile(*bytes, name, readPart);
+    Result<ProductProfile> profile = readProfile(*bytes, name, readIncludedFile);
     if (profile && profile->id != id)
         return fail(u"the id must be the file's name"_s, name);
     return profile;
@@ -80,17 +80,18 @@ const ProductProfile *profileById(QStringView id)
 {
     static std::mutex mutex;
     // std::map never moves its elements, so the returned pointers remain valid.
-    static std::map<QString, ProductProfile> profiles;
-    const QString key = id.toString();
+    static std::map<QString, ProductProfile> profileCacheById;
+    const QString profileId = id.toString();
     const std::scoped_lock lock(mutex);
-    if (const auto found = profiles.find(key); found != profiles.end())
-        return &found->second;
-    if (!profileIds().contains(key))
+    if (const auto cachedProfile = profileCacheById.find(profileId);
+        cachedProfile != profileCacheById.end())
+        return &cachedProfile->second;
+    if (!profileIds().contains(profileId))
         return nullptr;
-    const Result<ProductProfile> loaded = loadProfile(key);
-    if (!loaded)
-        qFatal("%s", qUtf8Printable(loaded.error().text()));
-    return &profiles.emplace(key, *loaded).first->second;
+    const Result<ProductProfile> loadedProfile = loadProfile(profileId);
+    if (!loadedProfile)
+        qFatal("%s", qUtf8Printable(loadedProfile.error().text()));
+    return &profileCacheById.emplace(profileId, *loadedProfile).first->second;
 }
 
 } // namespace das

@@ -22,11 +22,11 @@ constexpr std::array kEditVerbKeywords{
     Keyword{EditVerb::JavaOption, "java-option"_L1}};
 
 /// The optional XML attributes that edit elements and <read> elements have in common.
-const QStringList kCommonAttributes{u"secret"_s, u"default"_s, u"trimmed"_s,
-                                    u"stock"_s,  u"issue"_s,   u"what"_s};
+const QStringList kOptionalRuleAttributes{u"secret"_s, u"default"_s, u"trimmed"_s,
+                                          u"stock"_s,  u"issue"_s,   u"what"_s};
 
 /// Maps the boolean attributes of <traits> to the members of ProductTraits.
-constexpr std::array kFlagTraits{
+constexpr std::array kBooleanTraitAttributes{
     Keyword{&ProductTraits::hasAnalyticsFileSystem, "analytics-file-system"_L1},
     Keyword{&ProductTraits::hasWriteOptimizedStore, "write-optimized-store"_L1},
     Keyword{&ProductTraits::hasDashboardOption, "dashboard-option"_L1},
@@ -38,7 +38,7 @@ constexpr std::array kFlagTraits{
     Keyword{&ProductTraits::supportsHaPersistence, "ha-persistence"_L1},
     Keyword{&ProductTraits::executorsReadVault, "executors-read-vault"_L1}};
 /// Maps the text attributes of <traits> to the members of ProductTraits.
-constexpr std::array kTextTraits{
+constexpr std::array kTextTraitAttributes{
     Keyword{&ProductTraits::heapSize, "heap-size"_L1},
     Keyword{&ProductTraits::sparkMaster, "spark-master"_L1},
     Keyword{&ProductTraits::singleNodeModeName, "single-mode"_L1},
@@ -52,10 +52,10 @@ std::optional<QString> optionalAttribute(const QDomElement &element, const QStri
 
 /// The state that is kept while a profile and the XML files that it includes are being parsed.
 struct ProfileParseState {
-    const PartReader &readPart;
+    const IncludedFileReader &readIncludedFile;
     ProductProfile profile = {};
     /// The `id` attributes that have been read so far, for detecting duplicates.
-    QSet<QString> ids = {};
+    QSet<QString> seenRuleIds = {};
     /// The names of the included files that are being parsed, for detecting circular includes.
     QStringList includeStack = {};
 };
@@ -122,7 +122,7 @@ private:
         if (name == "traits"_L1)
             readTraits(element);
         else if (name == "use"_L1)
-            readPart(element);
+            readUseElement(element);
         else if (name == "port"_L1)
             readPort(element);
         else if (name == "copy"_L1)
@@ -137,25 +137,25 @@ private:
     void readTraits(const QDomElement &element)
     {
         QStringList requiredAttributes{u"port-offset"_s, u"node-id-files"_s};
-        for (const auto &trait : kFlagTraits)
+        for (const auto &trait : kBooleanTraitAttributes)
             requiredAttributes.append(trait.word);
-        for (const auto &trait : kTextTraits)
+        for (const auto &trait : kTextTraitAttributes)
             requiredAttributes.append(trait.word);
         m_xml.checkAttributes(element, requiredAttributes,
                               {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s});
         ProductTraits &traits = m_profile.traits;
         traits.portOffset = m_xml.number(element, u"port-offset"_s);
         traits.nodeIdFiles = element.attribute(u"node-id-files"_s).split(u' ', Qt::SkipEmptyParts);
-        traits.statisticsInVault = m_xml.boolean(element, u"statistics-in-vault"_s);
+        traits.canEncryptStatisticsPassword = m_xml.boolean(element, u"statistics-in-vault"_s);
         traits.needsJava8 = m_xml.boolean(element, u"needs-java8"_s);
         traits.hasCipherTool = m_xml.boolean(element, u"cipher-tool"_s, true);
-        for (const auto &trait : kFlagTraits)
+        for (const auto &trait : kBooleanTraitAttributes)
             traits.*trait.value = m_xml.boolean(element, trait.word);
-        for (const auto &trait : kTextTraits)
+        for (const auto &trait : kTextTraitAttributes)
             traits.*trait.value = element.attribute(trait.word);
     }
 
-    void readPart(const QDomElement &element)
+    void readUseElement(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"part"_s});
         if (!m_xml.result())
@@ -163,13 +163,14 @@ private:
         const QString name = element.attribute(u"part"_s);
         if (m_state.includeStack.contains(name))
             return m_xml.refuse(element, u"the part %1 is used in itself"_s.arg(name));
-        const Result<QByteArray> bytes = m_state.readPart(name);
+        const Result<QByteArray> bytes = m_state.readIncludedFile(name);
         if (!bytes)
             return m_xml.refuse(element, bytes.error().message);
         m_state.includeStack.append(name);
-        ProfileFileReader part(m_state, *bytes, u"parts/%1.xml"_s.arg(name), "part"_L1);
-        if (const Result<> read = part.read(); !read)
-            m_xml.refuse(read.error());
+        ProfileFileReader includedFileReader(m_state, *bytes, u"parts/%1.xml"_s.arg(name),
+                                             "part"_L1);
+        if (const Result<> readResult = includedFileReader.read(); !readResult)
+            m_xml.refuse(readResult.error());
         m_state.includeStack.removeLast();
     }
 
@@ -177,9 +178,10 @@ private:
     {
         m_xml.checkAttributes(element, {u"id"_s, u"number"_s, u"users"_s, u"what"_s},
                               {u"when"_s, u"offset-when"_s});
-        const QStringList users{u"cluster"_s, u"clients"_s, u"people"_s, u"local"_s, u"none"_s};
-        if (!users.contains(element.attribute(u"users"_s)))
-            m_xml.refuse(element, u"users must be one of %1"_s.arg(users.join(u", "_s)));
+        const QStringList validAudiences{u"cluster"_s, u"clients"_s, u"people"_s, u"local"_s,
+                                         u"none"_s};
+        if (!validAudiences.contains(element.attribute(u"users"_s)))
+            m_xml.refuse(element, u"users must be one of %1"_s.arg(validAudiences.join(u", "_s)));
         m_profile.ports.append({.id = element.attribute(u"id"_s),
                                 .number = m_xml.number(element, u"number"_s),
                                 .condition = readCondition(element, u"when"_s),
@@ -192,13 +194,13 @@ private:
     {
         m_xml.checkAttributes(element, {u"id"_s, u"for-each"_s, u"to"_s, u"why"_s});
         m_profile.copies.append({.id = readUniqueId(element),
-                                 .forEach = readListName(element),
+                                 .forEach = readForEachListName(element),
                                  .destinationFolder = withProductPaths(element.attribute(u"to"_s)),
                                  .reason = element.attribute(u"why"_s)});
     }
 
     /// Reads the attributes that edit elements and <read> elements have in common.
-    EditTemplate readCommonAttributes(const QDomElement &element)
+    EditTemplate readRuleAttributes(const QDomElement &element)
     {
         EditTemplate setting;
         setting.op.id = readUniqueId(element);
@@ -216,9 +218,9 @@ private:
     void readImportedSetting(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"id"_s, u"file"_s, u"at"_s},
-                              kCommonAttributes + QStringList{u"optional"_s});
+                              kOptionalRuleAttributes + QStringList{u"optional"_s});
         const QString file = element.attribute(u"file"_s);
-        EditTemplate setting = readCommonAttributes(element);
+        EditTemplate setting = readRuleAttributes(element);
         setting.path = m_profile.configuration + u'/' + file;
         setting.isOptional = m_xml.boolean(element, u"optional"_s);
         if (file == "${product.launcher}"_L1) { // The setting is a Java option in the launcher.
@@ -226,7 +228,7 @@ private:
             setting.kind = DocumentKind::Shell;
             setting.op.verb = EditVerb::JavaOption;
         }
-        checkPaths(element, setting);
+        checkXmlPathSyntax(element, setting);
         m_profile.settings.append(setting);
     }
 
@@ -247,21 +249,21 @@ private:
 
     void readEdit(const QDomElement &element, FileTemplate &file)
     {
-        const auto *found =
+        const auto *verbKeyword =
             std::ranges::find(kEditVerbKeywords, element.tagName(), &Keyword<EditVerb>::word);
-        if (found == kEditVerbKeywords.end())
+        if (verbKeyword == kEditVerbKeywords.end())
             return m_xml.refuse(element, u"there is no edit <%1>"_s.arg(element.tagName()));
-        const EditVerb verb = found->value;
-        const bool hasFragment = verb == EditVerb::Ensure || verb == EditVerb::SetChildren;
+        const EditVerb verb = verbKeyword->value;
+        const bool takesXmlFragment = verb == EditVerb::Ensure || verb == EditVerb::SetChildren;
         QStringList requiredAttributes{u"id"_s, u"at"_s, u"why"_s};
-        if (!hasFragment)
+        if (!takesXmlFragment)
             requiredAttributes.append(u"value"_s);
         m_xml.checkAttributes(element, requiredAttributes,
-                              kCommonAttributes +
+                              kOptionalRuleAttributes +
                                   QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s});
-        EditTemplate edit = readCommonAttributes(element);
+        EditTemplate edit = readRuleAttributes(element);
         edit.op.verb = verb;
-        edit.op.value = hasFragment ? m_xml.cdata(element) : element.attribute(u"value"_s);
+        edit.op.value = takesXmlFragment ? m_xml.cdata(element) : element.attribute(u"value"_s);
         edit.op.insertAfter = element.attribute(u"after"_s);
         edit.op.keepsExisting = m_xml.boolean(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
@@ -269,11 +271,11 @@ private:
         edit.kind = file.kind;
         edit.isOptional = file.optional;
         edit.condition = readCondition(element, u"when"_s);
-        edit.forEach = readListName(element);
-        if (!hasFragment)
+        edit.forEach = readForEachListName(element);
+        if (!takesXmlFragment)
             m_xml.checkEmpty(element);
         checkPlaceholders(element, edit);
-        checkPaths(element, edit);
+        checkXmlPathSyntax(element, edit);
         file.edits.append(edit);
         m_profile.settings.emplaceBack(edit).condition.append(u' ' + file.condition);
     }
@@ -283,9 +285,9 @@ private:
     QString readUniqueId(const QDomElement &element)
     {
         QString id = element.attribute(u"id"_s);
-        if (m_state.ids.contains(id))
+        if (m_state.seenRuleIds.contains(id))
             m_xml.refuse(element, u"the id \"%1\" is used twice"_s.arg(id));
-        m_state.ids.insert(id);
+        m_state.seenRuleIds.insert(id);
         return id;
     }
 
@@ -294,41 +296,42 @@ private:
     QString readCondition(const QDomElement &element, const QString &attribute)
     {
         QString condition = element.attribute(attribute);
-        for (const QString &word : condition.split(u' ', Qt::SkipEmptyParts)) {
-            const QString name = word.startsWith(u'!') ? word.mid(1) : word;
-            if (!factsWithAllNames().flags.contains(name))
+        for (const QString &conditionTerm : condition.split(u' ', Qt::SkipEmptyParts)) {
+            const QString name =
+                conditionTerm.startsWith(u'!') ? conditionTerm.mid(1) : conditionTerm;
+            if (!exampleTemplateVariables().flags.contains(name))
                 m_xml.refuse(element, u"there is no flag fact \"%1\""_s.arg(name));
         }
         return condition;
     }
 
     /// Returns the attribute "for-each". Records an error if it names no list in Facts::lists.
-    QString readListName(const QDomElement &element)
+    QString readForEachListName(const QDomElement &element)
     {
         QString name = element.attribute(u"for-each"_s);
-        if (element.hasAttribute(u"for-each"_s) && !factsWithAllNames().lists.contains(name))
+        if (element.hasAttribute(u"for-each"_s) && !exampleTemplateVariables().lists.contains(name))
             m_xml.refuse(element, u"there is no list fact \"%1\""_s.arg(name));
         return name;
     }
 
-    void checkPaths(const QDomElement &element, const EditTemplate &edit)
+    void checkXmlPathSyntax(const QDomElement &element, const EditTemplate &edit)
     {
         if (edit.kind != DocumentKind::Xml)
             return;
         for (const QString &path : {edit.op.location, edit.op.insertAfter}) {
-            const Result<XmlPath> parsed = parseXmlPath(path);
-            if (!path.isEmpty() && !parsed)
-                m_xml.refuse(element, parsed.error().message);
+            const Result<XmlPath> parsedPath = parseXmlPath(path);
+            if (!path.isEmpty() && !parsedPath)
+                m_xml.refuse(element, parsedPath.error().message);
         }
     }
 
     void checkPlaceholders(const QDomElement &element, const EditTemplate &edit)
     {
-        const Facts &names = factsWithAllNames();
-        const QString texts = edit.op.location + edit.op.value + edit.op.insertAfter;
-        for (const QString &name : placeholdersIn(texts)) {
-            if (!names.texts.contains(name) &&
-                !names.lists.value(edit.forEach).value(0).contains(name))
+        const Facts &exampleVariables = exampleTemplateVariables();
+        const QString textWithPlaceholders = edit.op.location + edit.op.value + edit.op.insertAfter;
+        for (const QString &name : placeholdersIn(textWithPlaceholders)) {
+            if (!exampleVariables.texts.contains(name) &&
+                !exampleVariables.lists.value(edit.forEach).value(0).contains(name))
                 m_xml.refuse(element, u"there is no fact \"%1\""_s.arg(name));
         }
     }
@@ -341,11 +344,12 @@ private:
 } // namespace
 
 Result<ProductProfile> readProfile(const QByteArray &bytes, const QString &file,
-                                   const PartReader &readPart)
+                                   const IncludedFileReader &readIncludedFile)
 {
-    ProfileParseState state{readPart};
-    if (const Result<> read = ProfileFileReader(state, bytes, file, "profile"_L1).read(); !read)
-        return tl::unexpected(read.error());
+    ProfileParseState state{readIncludedFile};
+    if (const Result<> readResult = ProfileFileReader(state, bytes, file, "profile"_L1).read();
+        !readResult)
+        return tl::unexpected(readResult.error());
     return state.profile;
 }
 

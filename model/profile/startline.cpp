@@ -72,35 +72,36 @@ QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
 
 QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher)
 {
-    QStringList words{u"sh"_s, profile.launcher};
+    QStringList commandWords{u"sh"_s, profile.launcher};
     if (const QString address = sparkAddress(profile, node); !address.isEmpty())
-        words = QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + words;
+        commandWords =
+            QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + commandWords;
     QStringList options = launcherOptions(profile, node, flagsInLauncher);
     // "start" goes after a role option, as in WSO2's guides, but before any -D flags.
     options.insert(roleOption(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
-    return (words + options).join(u' ');
+    return (commandWords + options).join(u' ');
 }
 
 QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
 {
-    const Role order[] = {Role::Receiver, Role::Analyzer, Role::Indexer, Role::Dashboard};
-    QList<QList<NodePlan>> groups;
-    QStringList scheduledIds;
-    for (const Role role : order) {
-        QList<NodePlan> group;
+    const Role roleStartOrder[] = {Role::Receiver, Role::Analyzer, Role::Indexer, Role::Dashboard};
+    QList<QList<NodePlan>> startGroups;
+    QStringList scheduledNodeIds;
+    for (const Role role : roleStartOrder) {
+        QList<NodePlan> startGroup;
         for (const NodePlan &node : plan.nodesWith(role)) {
-            if (!scheduledIds.contains(node.id))
-                group.append(node);
+            if (!scheduledNodeIds.contains(node.id))
+                startGroup.append(node);
         }
-        std::stable_partition(group.begin(), group.end(), [&plan](const NodePlan &node) {
+        std::stable_partition(startGroup.begin(), startGroup.end(), [&plan](const NodePlan &node) {
             return node.id == plan.deploymentSync.autoCommitNode;
         });
-        for (const NodePlan &node : group)
-            scheduledIds.append(node.id);
-        if (!group.isEmpty())
-            groups.append(group);
+        for (const NodePlan &node : startGroup)
+            scheduledNodeIds.append(node.id);
+        if (!startGroup.isEmpty())
+            startGroups.append(startGroup);
     }
-    return groups;
+    return startGroups;
 }
 
 } // namespace das

@@ -8,8 +8,8 @@ Result<QDomDocument> parseDocument(const QByteArray &bytes, const QString &file)
 {
     QDomDocument document;
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
-    if (const QDomDocument::ParseResult parsed = document.setContent(bytes); !parsed)
-        return fail(parsed.errorMessage, file, int(parsed.errorLine));
+    if (const QDomDocument::ParseResult parseResult = document.setContent(bytes); !parseResult)
+        return fail(parseResult.errorMessage, file, int(parseResult.errorLine));
 #else
     QString message;
     int line = 0;
@@ -20,7 +20,7 @@ Result<QDomDocument> parseDocument(const QByteArray &bytes, const QString &file)
 }
 
 /// Returns the child nodes of `element` without its comments.
-QList<QDomNode> contentNodes(const QDomElement &element)
+QList<QDomNode> childNodesWithoutComments(const QDomElement &element)
 {
     QList<QDomNode> nodes;
     for (QDomNode node = element.firstChild(); !node.isNull(); node = node.nextSibling()) {
@@ -50,7 +50,7 @@ StrictXmlReader::StrictXmlReader(const QByteArray &bytes, QString file, QLatin1S
 QList<QDomElement> StrictXmlReader::children(const QDomElement &parent)
 {
     QList<QDomElement> elements;
-    for (const QDomNode &node : contentNodes(parent)) {
+    for (const QDomNode &node : childNodesWithoutComments(parent)) {
         if (node.isElement())
             elements.append(node.toElement());
         else
@@ -61,7 +61,7 @@ QList<QDomElement> StrictXmlReader::children(const QDomElement &parent)
 
 QString StrictXmlReader::cdata(const QDomElement &element)
 {
-    const QList<QDomNode> nodes = contentNodes(element);
+    const QList<QDomNode> nodes = childNodesWithoutComments(element);
     if (nodes.size() == 1 && nodes.first().isCDATASection())
         return nodes.first().nodeValue();
     refuse(element, u"<%1> must contain exactly one CDATA section"_s.arg(element.tagName()));
@@ -88,20 +88,21 @@ int StrictXmlReader::number(const QDomElement &element, const QString &name)
     return value;
 }
 
-void StrictXmlReader::checkAttributes(const QDomElement &element, const QStringList &required,
+void StrictXmlReader::checkAttributes(const QDomElement &element, const QStringList &requiredNames,
                                       const QStringList &optional)
 {
     const QDomNamedNodeMap attributes = element.attributes();
-    QStringList unknown;
+    QStringList unknownAttributeNames;
     for (int i = 0; i < attributes.size(); ++i) {
         const QString name = attributes.item(i).nodeName();
-        if (!required.contains(name) && !optional.contains(name))
-            unknown.append(name);
+        if (!requiredNames.contains(name) && !optional.contains(name))
+            unknownAttributeNames.append(name);
     }
-    unknown.sort(); // The order of QDomNamedNodeMap differs from run to run.
-    if (!unknown.isEmpty())
-        refuse(element, u"<%1> has no attribute %2"_s.arg(element.tagName(), unknown.first()));
-    for (const QString &name : required) {
+    unknownAttributeNames.sort(); // The order of QDomNamedNodeMap differs from run to run.
+    if (!unknownAttributeNames.isEmpty())
+        refuse(element,
+               u"<%1> has no attribute %2"_s.arg(element.tagName(), unknownAttributeNames.first()));
+    for (const QString &name : requiredNames) {
         if (!element.hasAttribute(name))
             refuse(element, u"<%1> needs the attribute %2"_s.arg(element.tagName(), name));
     }
@@ -120,13 +121,13 @@ void StrictXmlReader::refuse(const QDomNode &node, const QString &message)
 
 void StrictXmlReader::refuse(const Error &error)
 {
-    if (!m_error)
-        m_error = error;
+    if (!m_firstError)
+        m_firstError = error;
 }
 
 Result<> StrictXmlReader::result() const
 {
-    return m_error ? Result<>(tl::unexpected(*m_error)) : Result<>();
+    return m_firstError ? Result<>(tl::unexpected(*m_firstError)) : Result<>();
 }
 
 } // namespace das

@@ -37,8 +37,9 @@ public:
     /// Returns the attribute `name`, which must be a whole number that is not negative.
     int number(const QDomElement &element, const QString &name);
 
-    /// Checks that `element` has all `required` attributes, and no others than the `optional` ones.
-    void checkAttributes(const QDomElement &element, const QStringList &required,
+    /// Checks that `element` has all `requiredNames` attributes, and no others than the `optional`
+    /// ones.
+    void checkAttributes(const QDomElement &element, const QStringList &requiredNames,
                          const QStringList &optional = {});
     /// Checks that `element` contains neither text nor elements.
     void checkEmpty(const QDomElement &element);
@@ -55,7 +56,7 @@ private:
     QString m_file;
     QDomDocument m_document;
     QDomElement m_root;
-    std::optional<Error> m_error;
+    std::optional<Error> m_firstError;
 };
 
 } // namespace das

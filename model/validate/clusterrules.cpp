@@ -111,7 +111,7 @@ void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
         names.append(node.id);
     if (names.isEmpty())
         return;
-    for (const QString &file : filesWithoutVault(*input.profile, input.plan))
+    for (const QString &file : filesWithPlainPasswords(*input.profile, input.plan))
         issues.add(
             u"cluster/secureVault"_s,
             Text::tr("On %1, the passwords in %2 are not encrypted").arg(names.join(u", "_s), file),

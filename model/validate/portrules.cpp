@@ -85,7 +85,8 @@ Fix freeClusterPortFix(const RuleInput &input, qsizetype index)
 
 Fix freePortOffsetFix(const RuleInput &input, qsizetype index)
 {
-    const std::optional<int> offset = FreePorts(input.plan, input.profile).findFreeOffset(index);
+    const std::optional<int> offset =
+        FreePorts(input.plan, input.profile).findFreePortOffset(index);
     if (!offset)
         return manualFix(Text::tr("Move the nodes to different hosts"));
     return nodeFix(Text::tr("Use port offset %1 for %2")
@@ -129,13 +130,13 @@ void checkPortOffsetRange(const RuleInput &input, Issues &issues)
         const NodePlan &node = input.plan.nodes[i];
         int highestPort = node.portOffset;
         for (const EffectivePort &port : input.ports[i])
-            if (port.followsOffset)
+            if (port.isShiftedByPortOffset)
                 highestPort = std::max(highestPort, port.number);
         if (node.portOffset >= 0 && highestPort <= 65535)
             continue;
         const int defaultOffset = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
         const int suggestedOffset =
-            FreePorts(input.plan, input.profile).findFreeOffset(i).value_or(defaultOffset);
+            FreePorts(input.plan, input.profile).findFreePortOffset(i).value_or(defaultOffset);
         issues.add(
             nodeKey(i, "portOffset"_L1),
             Text::tr("Port offset %1 is not valid").arg(node.portOffset),

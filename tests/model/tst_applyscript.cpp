@@ -19,7 +19,7 @@ namespace {
 /// Turns the newest backup into one that removed `link`, as the window of version 1.0.0 wrote them.
 bool recordLinkAsRemoved(const QString &home, const QString &link)
 {
-    QDir backup(backupSets(home).value().last().folder());
+    QDir backup(listBackups(home).value().last().folder());
     return QFile::remove(link) && backup.rename(u"link"_s, u"unlink"_s);
 }
 

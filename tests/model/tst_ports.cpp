@@ -157,7 +157,7 @@ void TestPorts::effective_ports_list_every_port_of_a_node()
     QMultiMap<int, bool> actual;
     QSet<QString> ids;
     for (const EffectivePort &port : effectivePorts(*profileById(product), plan, plan.nodes[0])) {
-        actual.insert(port.number, port.followsOffset);
+        actual.insert(port.number, port.isShiftedByPortOffset);
         ids.insert(port.id);
     }
     QCOMPARE(actual, expected);

@@ -64,15 +64,15 @@ private slots:
         const QString edited = homes().first() + kConfig;
         put(edited, "by hand\n");
         const auto isEdited = [](const QString &home) {
-            return filesToRestore(backupSets(home).value().last()).value().first().isEdited;
+            return filesToRestore(listBackups(home).value().last()).value().first().isEdited;
         };
         QVERIFY(isEdited(homes().first()));
         QVERIFY(!isEdited(homes().last()));
         QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"was edited"_s);
         QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Replace));
         QCOMPARE(readFile(edited).value(), "stock\n");
-        const BackupSet set = backupSets(homes().first()).value().last();
-        QCOMPARE(readFile(set.writtenCopyPath(set.files.first())).value(), "by hand\n");
+        const BackupSet set = listBackups(homes().first()).value().last();
+        QCOMPARE(readFile(set.newContentPath(set.files.first())).value(), "by hand\n");
     }
 
     void undo_refuses_if_another_deployment_followed()
@@ -89,8 +89,8 @@ private slots:
     {
         write("one\n", false);
         const test::Tree one = tree();
-        const BackupSet set = backupSets(homes().last()).value().first();
-        put(set.savedCopyPath(set.files.first()), "damaged\n");
+        const BackupSet set = listBackups(homes().last()).value().first();
+        put(set.oldContentPath(set.files.first()), "damaged\n");
         QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
         QCOMPARE(test::firstDifference(tree(), one), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
