@@ -233,7 +233,8 @@ void recordRegistryNames(Home &home)
 }
 
 /// Stores the names of the HBase and HDFS datasources in `home.names`. Record stores that use
-/// any other external datasource are added to `preservedStores`, which deployments do not modify.
+/// any other external datasource are added to `recordStoresToPreserve`, which deployments do not
+/// modify.
 void collectRecordStoreNames(Home &home)
 {
     const DataSource *eventStoreDatasource = home.findDatasource(
