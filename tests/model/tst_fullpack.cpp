@@ -359,7 +359,7 @@ private slots:
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
         // The disk holds seven packs of 6 MB, but no temporary copy of one.
         if (::mount("tmpfs", place.constData(), "tmpfs", 0, "size=43m") != 0)
-            DAS_SKIP_FORBIDDEN("only root can mount a small disk");
+            DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
         const auto unmount = qScopeGuard([&] { ::umount(place.constData()); });
         QVERIFY_OK(write(m_long));
     }
