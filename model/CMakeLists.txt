@@ -55,7 +55,7 @@ set(sources
     pack/jardownloads.cpp
     pack/jars.cpp
     pack/packproduct.cpp
-    pack/packreads.cpp
+    pack/cachingpack.cpp
     pack/packsource.cpp
     pack/keystore.cpp
     pack/packsurvey.cpp

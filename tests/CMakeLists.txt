@@ -31,7 +31,7 @@ target_precompile_headers(das_testheaders PRIVATE ${DAS_TEST_HEADERS})
 # Test helpers that do not depend on any part of DAS Setup.
 add_library(das_testbase STATIC
     support/faultserver.cpp
-    support/ownnetwork.cpp
+    support/networksandbox.cpp
     support/keyringsession.cpp
     support/serverprocess.cpp
     support/stock.cpp
@@ -61,7 +61,7 @@ target_link_libraries(das_testpacks PUBLIC das_model das_testbase PRIVATE Qt6::X
 add_library(das_testcli STATIC
     support/clirun.cpp
     support/leakhunt.cpp
-    support/leakscene.cpp
+    support/passwordleakchecker.cpp
     support/programdocs.cpp
     support/screenreader.cpp
 )
@@ -69,10 +69,10 @@ target_link_libraries(das_testcli PUBLIC das_cli das_testpacks PRIVATE das_optio
 
 # Test helpers that start real or simulated servers.
 add_library(das_testservers STATIC
-    support/cutproxy.cpp
+    support/truncatingproxy.cpp
     support/fakenamenode.cpp
     support/mariadbserver.cpp
-    support/ownsystemd.cpp
+    support/systemdcontainer.cpp
     support/postgresprocess.cpp
     support/sshcluster.cpp
     support/sshserver.cpp
@@ -134,15 +134,15 @@ endfunction()
 
 # Test helpers that operate the window. das_add_gui_test() below is das_add_test() with these helpers and the wizard.
 add_library(das_guitestsupport STATIC
-    support/person.cpp
-    support/typist.cpp
+    support/simulateduser.cpp
+    support/keyboarduser.cpp
     support/windowtexts.cpp
     support/wizarddriver.cpp
 )
 target_link_libraries(das_guitestsupport PUBLIC das_testcli das_wizard PRIVATE das_options)
 set_target_properties(das_guitestsupport PROPERTIES AUTOMOC ON)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
-                          <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/person.h)
+                          <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/simulateduser.h)
 
 add_library(das_english OBJECT support/english.cpp)
 target_link_libraries(das_english PRIVATE das_support das_options)

@@ -1,6 +1,6 @@
 #include "cli/commandcontext.h"
 
-#include "pack/packreads.h"
+#include "pack/cachingpack.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"

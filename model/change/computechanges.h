@@ -7,7 +7,7 @@
 /// NodeChanges, and the `diff` command and the review page display them.
 #include "change/fileediting.h"
 #include "change/nodechanges.h"
-#include "pack/packreads.h"
+#include "pack/cachingpack.h"
 #include "plan/secrets.h"
 #include "profile/facts.h"
 #include "support/result.h"

@@ -1,5 +1,5 @@
+#include "support/bundlescriptfixture.h"
 #include "support/resultmacros.h"
-#include "support/scripthome.h"
 
 #include <QTest>
 

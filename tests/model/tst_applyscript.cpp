@@ -1,8 +1,8 @@
 #include "apply/restorehomes.h"
 #include "export/nodescripts.h"
 #include "plan/sparklinks.h"
+#include "support/bundlescriptfixture.h"
 #include "support/resultmacros.h"
-#include "support/scripthome.h"
 
 #include <QDirIterator>
 #include <QTest>

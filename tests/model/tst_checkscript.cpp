@@ -1,4 +1,4 @@
-#include "support/scripthome.h"
+#include "support/bundlescriptfixture.h"
 #include "support/standinserver.h"
 
 #include <QScopeGuard>

@@ -3,7 +3,7 @@
 #include "probe/hosts/localports.h"
 #include "probe/proberunner.h"
 #include "profile/profilecatalog.h"
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 #include "support/proberun.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"

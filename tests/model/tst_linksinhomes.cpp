@@ -1,6 +1,6 @@
 #include "apply/applyhomes.h"
 #include "apply/restorehomes.h"
-#include "support/scripthome.h"
+#include "support/bundlescriptfixture.h"
 #include "support/stock.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 #include "export/nodescripts.h"
-#include "support/scripthome.h"
+#include "support/bundlescriptfixture.h"
 #include "support/standinserver.h"
 
 #include <QTest>

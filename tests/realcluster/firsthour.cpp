@@ -1,5 +1,5 @@
 #include "session/plansession.h"
-#include "support/typist.h"
+#include "support/keyboarduser.h"
 #include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>

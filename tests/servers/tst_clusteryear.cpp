@@ -7,7 +7,7 @@
 #include "rollout/nodesurvey.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sshcluster.h"

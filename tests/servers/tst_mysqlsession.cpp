@@ -2,8 +2,8 @@
 #include "probe/mysql/mysqlsession.h"
 #include "probe/probecatalog.h"
 #include "profile/profilecatalog.h"
-#include "support/actor.h"
 #include "support/proberun.h"
+#include "support/scriptedserver.h"
 
 #include <QElapsedTimer>
 #include <QTest>

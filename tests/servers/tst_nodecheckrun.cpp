@@ -3,7 +3,7 @@
 #include "support/clirun.h"
 #include "support/faultserver.h"
 #include "support/fileio.h"
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/sshcluster.h"
 

@@ -6,12 +6,12 @@
 #include "probe/probecatalog.h"
 #include "probe/sql/sqlclient.h"
 #include "profile/profilecatalog.h"
-#include "support/actor.h"
 #include "support/clirun.h"
 #include "support/faultserver.h"
 #include "support/postgresprocess.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
+#include "support/scriptedserver.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>

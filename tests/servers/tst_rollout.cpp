@@ -8,7 +8,7 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/mariadbserver.h"
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 #include "support/packzip.h"
 #include "support/resultmacros.h"
 #include "support/sshcluster.h"

@@ -4,10 +4,10 @@
 #include "plan/clusterplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
-#include "support/ownsystemd.h"
 #include "support/samplehomes.h"
 #include "support/standinjava.h"
 #include "support/stock.h"
+#include "support/systemdcontainer.h"
 
 #include <QDir>
 #include <QTest>

@@ -1,10 +1,10 @@
 #include "probe/probecatalog.h"
-#include "support/actor.h"
-#include "support/cutproxy.h"
 #include "support/faultserver.h"
 #include "support/proberun.h"
+#include "support/scriptedserver.h"
 #include "support/serverprocess.h"
 #include "support/svnservers.h"
+#include "support/truncatingproxy.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>

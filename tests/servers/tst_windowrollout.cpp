@@ -1,14 +1,14 @@
 #include "page/dialogs.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "support/keyboarduser.h"
 #include "support/mariadbserver.h"
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 #include "support/packzip.h"
 #include "support/samplehomes.h"
 #include "support/sshserver.h"
 #include "support/standinjava.h"
 #include "support/treesnapshot.h"
-#include "support/typist.h"
 #include "widgets/stateicon.h"
 
 #include <QApplication>

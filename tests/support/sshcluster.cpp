@@ -5,7 +5,7 @@
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 #include "support/samplehomes.h"
 
 #include <QDir>

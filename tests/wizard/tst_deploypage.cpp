@@ -1,8 +1,8 @@
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
 #include "support/clirun.h"
-#include "support/person.h"
 #include "support/resultmacros.h"
+#include "support/simulateduser.h"
 #include "support/wizarddriver.h"
 #include "widgets/statedelegate.h"
 

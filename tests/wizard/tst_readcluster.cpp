@@ -2,9 +2,9 @@
 #include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
-#include "support/person.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/simulateduser.h"
 #include "support/wizarddriver.h"
 #include "widgets/issuesview.h"
 

@@ -5,8 +5,8 @@
 #include "session/deploymentstate.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
-#include "support/person.h"
 #include "support/resultmacros.h"
+#include "support/simulateduser.h"
 #include "support/wizarddriver.h"
 #include "widgets/statedelegate.h"
 

@@ -1,8 +1,8 @@
 #include "export/samplepackzip.h"
 #include "plan/sampleplan.h"
 #include "steps/stepstatus.h"
+#include "support/keyboarduser.h"
 #include "support/resultmacros.h"
-#include "support/typist.h"
 
 #include <QTest>
 

@@ -5,8 +5,8 @@
 #include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
-#include "support/person.h"
 #include "support/resultmacros.h"
+#include "support/simulateduser.h"
 
 #include <QApplication>
 #include <QComboBox>

@@ -3,9 +3,9 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/leakhunt.h"
-#include "support/person.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/simulateduser.h"
 #include "widgets/passwordfield.h"
 
 #include <QAbstractButton>

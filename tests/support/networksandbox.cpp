@@ -1,4 +1,4 @@
-#include "support/ownnetwork.h"
+#include "support/networksandbox.h"
 
 #include <QFile>
 

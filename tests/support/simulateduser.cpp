@@ -1,4 +1,4 @@
-#include "support/person.h"
+#include "support/simulateduser.h"
 
 #include <QDir>
 #include <QDirIterator>

@@ -1,4 +1,4 @@
-#include "support/ownsystemd.h"
+#include "support/systemdcontainer.h"
 
 #include "support/fileio.h"
 #include "support/stock.h"
@@ -63,8 +63,8 @@ bool SystemdContainer::boot()
     m_process.start(u"sh"_s, {u"-c"_s,
                               u"echo $$ >\"$1/cgroup.procs\" && exec unshare --mount --pid --fork "
                               "--kill-child --net --uts --ipc --cgroup sh \"$2\" \"$3\""_s,
-                              u"sh"_s, controlGroup, testFolder() + u"/support/ownsystemd.sh"_s,
-                              m_folder.path()});
+                              u"sh"_s, controlGroup,
+                              testFolder() + u"/support/systemdcontainer.sh"_s, m_folder.path()});
     const QString parent = QString::number(m_process.processId());
     return QTest::qWaitFor(
         [&] {

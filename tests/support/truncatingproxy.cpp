@@ -1,4 +1,4 @@
-#include "support/cutproxy.h"
+#include "support/truncatingproxy.h"
 
 #include <QtGlobal>
 

@@ -1,4 +1,4 @@
-#include "support/typist.h"
+#include "support/keyboarduser.h"
 
 #include "session/startplan.h"
 

@@ -1,4 +1,4 @@
-#include "pack/packreads.h"
+#include "pack/cachingpack.h"
 
 #include <algorithm>
 

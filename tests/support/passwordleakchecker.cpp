@@ -1,4 +1,4 @@
-#include "support/leakscene.h"
+#include "support/passwordleakchecker.h"
 
 #include "support/fileio.h"
 #include "support/leakhunt.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/person.h"
+#include "support/simulateduser.h"
 
 namespace das::test {
 
