@@ -4,23 +4,28 @@
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build packaging/packages-test packaging/packages-check
+install_missing packaging/packages-build packaging/packages-test packaging/packages-check packaging/packages-cluster
 export DAS_REQUIRE_SERVERS=1 # they are there now
 
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
-    shellcheck -x packaging/*.sh packaging/clean/*
+    shellcheck -x packaging/*.sh packaging/clean/* tests/realcluster/*.sh
 }
 
 # What the probes and rules say, beside what real clients do on real servers.
 servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
-# A cluster of real servers is deployed, changed and taken back.
-cluster() {
-    build_with release firsthour
-    sh tests/realcluster/run.sh build/release/app/das-setup
-    sh tests/realcluster/run.sh build/release/app/das-setup first_deployment synchronized_artifact
-    sh tests/realcluster/run.sh build/release/app/das-setup first_hour
+# Seven real servers are deployed, and then store and summarize events.
+cluster() { sh packaging/testcluster.sh seven; }
+
+# A pair of real servers is deployed and changed, and the deployments are undone.
+pair() { sh packaging/testcluster.sh pair; }
+
+# The remaining scenarios with real servers.
+more_clusters() {
+    for scenario in seven-one-folder imported-pair first-hour; do
+        sh packaging/testcluster.sh "$scenario"
+    done
 }
 
 # Those of the guide can be made anew.
@@ -91,8 +96,10 @@ if [ $# -gt 0 ]; then
     exit
 fi
 run style
-# The next steps wait more than they work: the builds of later ones take what they leave.
-{ build_with asan das_unit_tests && build_with asan das_fuzz; } >build/ahead.log 2>&1 &
-run pictures packages servers cluster slow
+# The seven servers need the whole machine, so nothing may run beside them.
+run cluster
+# The next steps leave the processor partly idle, so the build for the sanitizers runs beside them.
+build_with asan das_unit_tests >build/ahead.log 2>&1 &
+run packages pair slow
 wait $! || { cat build/ahead.log; exit 1; }
-run sanitizers fuzz lint
+run sanitizers lint

@@ -4,9 +4,9 @@
 # Usage: sh packaging/release.sh
 set -eu
 cd "$(dirname "$0")/.."
-sh packaging/check.sh more_sanitizers threads readme
+sh packaging/check.sh more_sanitizers threads fuzz readme
 sh packaging/package.sh
-sh packaging/check.sh reproducible
+sh packaging/check.sh pictures servers more_clusters reproducible
 
 sh packaging/translations.sh
 if grep -c 'type="unfinished"' translations/*.ts | grep -v ':0$'; then

@@ -1,4 +1,4 @@
-"""Hosts of their own on one machine: each has its network, processes, name and files, and an SSH server."""
+"""Simulates hosts with Linux namespaces. Each host has its own address, name, processes and files, and an SSH server."""
 import os
 import re
 import shutil
@@ -7,37 +7,54 @@ import subprocess
 import zipfile
 from pathlib import Path
 
-GATEWAY = '192.0.2.1'  # this side, where das-setup and the database server run
-ACCOUNT = 'daemon'  # runs the servers; every Debian has it
-HOME = '/opt/wso2das'
-HOSTS_FILE = '127.0.0.1 localhost\n'
-# What a host has of its own; all else it shares with this machine.
-OWN = ('etc', 'opt', 'root', 'run', 'tmp')
-SSHD = '''HostKey /etc/ssh/key
+from checks import Failure, wait_for
+
+GATEWAY = '192.0.2.1'  # The address of this computer, where das-setup, MySQL and Subversion run.
+SERVER_USER = 'daemon'  # The user who runs the servers. Every Debian system has it.
+DEFAULT_HOME = '/opt/wso2das'
+SPARK_LINK = '/opt/das-link'
+INITIAL_HOSTS_FILE = '127.0.0.1 localhost\n'
+# A host has its own copy of these folders, and shares all others with this computer.
+PRIVATE_FOLDERS = ('etc', 'opt', 'root', 'run', 'tmp')
+# These options let seven servers share two cores. Spark sizes its thread pools by the processor count.
+JAVA_OPTIONS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xverify:none -XX:ActiveProcessorCount=4'
+SSHD_CONFIG = f'''HostKey /etc/ssh/key
 AuthorizedKeysFile /etc/ssh/known.pub
 PasswordAuthentication no
 StrictModes no
 PidFile none
 Subsystem sftp internal-sftp
-SetEnv JAVA_HOME=/opt/java "JAVA_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m"
+SetEnv JAVA_HOME=/opt/java "JAVA_OPTS={JAVA_OPTIONS} -Xmx640m"
 '''
-SSH = ('-F', 'none', '-o', 'StrictHostKeyChecking=no', '-o', 'UserKnownHostsFile=/dev/null', '-o', 'LogLevel=ERROR')
-BOOT = '''
+SSH_OPTIONS = ('-F', 'none', '-o', 'StrictHostKeyChecking=no', '-o', 'UserKnownHostsFile=/dev/null', '-o', 'LogLevel=ERROR')
+# The command svn is hidden so that the servers must use the SVN client libraries.
+BOOT_SCRIPT = '''
 hostname "$1"
 mount --bind "$3" "$2/opt/java"
-for own in $4; do mount --rbind "$2/$own" "/$own"; done
+for folder in $4; do mount --rbind "$2/$folder" "/$folder"; done
 mount -t proc proc /proc
 mount --bind /dev/null /usr/bin/svn
 exec /usr/sbin/sshd -D -e
 '''
+SERVER_START = 'Starting WSO2 Carbon...'
 
 
-def run(*command, **options):
-    return subprocess.run([str(word) for word in command], check=True, text=True, capture_output=True, **options).stdout
+def run(*command):
+    """Runs a command and returns its standard output. Fails if its exit code is not 0."""
+    words = [str(word) for word in command]
+    result = subprocess.run(words, check=False, text=True, capture_output=True, stdin=subprocess.DEVNULL)
+    if result.returncode != 0:
+        raise Failure(f'{" ".join(words)} exited with {result.returncode}:\n{result.stdout}{result.stderr}')
+    return result.stdout
 
 
-def begin(folder):
-    """The network of the hosts, and the key that opens them."""
+def read_log(path):
+    """Returns the text of a log file, or an empty string if it does not exist yet."""
+    return path.read_text(errors='replace') if path.exists() else ''
+
+
+def create_network(folder):
+    """Creates the bridge that connects the hosts, and the SSH key `folder`/key that all of them accept."""
     run('mount', '-t', 'tmpfs', 'none', '/run')
     for words in ('set lo up', 'add hosts type bridge', 'set hosts up'):
         run('ip', 'link', *words.split())
@@ -46,84 +63,94 @@ def begin(folder):
 
 
 class Host:
-    """Begins empty but for Java."""
+    """A running host that has Java and nothing of WSO2. It cannot resolve any name, not even its own.
 
-    def __init__(self, folder, number, java):
+    `root` and `home` are the paths under which this computer sees the host's root folder and the installation folder.
+    """
+
+    def __init__(self, folder, number, java, installation_folder=DEFAULT_HOME):
         self.name = f'node{number}'
         self.address = f'192.0.2.{10 + number}'
+        self.installation_folder = installation_folder
         self.root = folder / self.name
-        for name in OWN:
-            (self.root / name).mkdir(parents=True)
-        (self.root / 'opt/java').mkdir()
-        (self.root / 'run/sshd').mkdir()
-        (self.root / 'tmp').chmod(0o1777)
-        shutil.copytree('/etc', self.root / 'etc', symlinks=True, dirs_exist_ok=True, ignore=shutil.ignore_patterns('ssh'))
-        ssh = self.root / 'etc/ssh'
-        ssh.mkdir()
-        run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', ssh / 'key')
-        shutil.copy(folder / 'key.pub', ssh / 'known.pub')
-        (ssh / 'sshd_config').write_text(SSHD)
-        (self.root / 'etc/hosts').write_text(HOSTS_FILE)
-        run('sed', '-i', f'/^{ACCOUNT}:/s|:/usr/sbin:|:/tmp:|', self.root / 'etc/passwd')  # SVNKit writes to the home directory
-        (self.root / 'etc/resolv.conf').write_text('')
-        self.home = self.root / HOME[1:]
+        self.home = self.root / installation_folder[1:]
         self.log = self.home / 'repository/logs/wso2carbon.log'
-        self.connect()
-        with (self.root / 'sshd.log').open('w') as log:
-            self.process = subprocess.Popen(
-                ['ip', 'netns', 'exec', self.name, 'unshare', '--mount', '--pid', '--fork', '--uts', '--kill-child', 'sh', '-euc', BOOT,
-                 'sh', self.name, self.root, java, ' '.join(OWN)], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self._create_files(folder / 'key.pub')
+        self._connect_to_bridge()
+        sshd_log = self.root / 'sshd.log'
+        with sshd_log.open('w') as log:
+            subprocess.Popen(['ip', 'netns', 'exec', self.name, 'unshare', '--mount', '--pid', '--fork', '--uts', '--kill-child',
+                              'sh', '-euc', BOOT_SCRIPT, 'sh', self.name, self.root, java, ' '.join(PRIVATE_FOLDERS)],
+                             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        wait_for(f'the SSH server of {self.name} starts', lambda: read_log(sshd_log), lambda text: 'Server listening' in text)
 
-    def connect(self):
+    def _create_files(self, public_key):
+        for name in (*PRIVATE_FOLDERS, 'opt/java', 'run/sshd', 'etc/ssh'):
+            (self.root / name).mkdir(parents=True)
+        (self.root / 'tmp').chmod(0o1777)
+        etc = self.root / 'etc'
+        shutil.copytree('/etc', etc, symlinks=True, dirs_exist_ok=True, ignore=shutil.ignore_patterns('ssh', 'hosts', 'resolv.conf'))
+        run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', etc / 'ssh/key')
+        shutil.copy(public_key, etc / 'ssh/known.pub')
+        (etc / 'ssh/sshd_config').write_text(SSHD_CONFIG)
+        (etc / 'hosts').write_text(INITIAL_HOSTS_FILE)
+        (etc / 'resolv.conf').write_text('')
+        run('sed', '-i', f'/^{SERVER_USER}:/s|:/usr/sbin:|:/tmp:|', etc / 'passwd')  # SVNKit writes to the user's home directory.
+
+    def _connect_to_bridge(self):
         run('ip', 'netns', 'add', self.name)
         run('ip', 'link', 'add', self.name, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', self.name)
         run('ip', 'link', 'set', self.name, 'master', 'hosts', 'up')
         for words in ('link set lo up', 'link set eth0 up', f'address add {self.address}/24 dev eth0'):
             run('ip', '-n', self.name, *words.split())
 
-    def is_own(self, process):
-        """Whether the process with that number runs on this host."""
-        return os.stat(f'/proc/{process}/ns/net').st_ino == os.stat(f'/run/netns/{self.name}').st_ino
+    def run(self, command):
+        """Runs a shell command on the host as root, and returns its standard output."""
+        return run('ssh', *SSH_OPTIONS, '-i', self.root.parent / 'key', f'root@{self.address}', command)
 
-    def server(self):
-        """The process of its server, as this side counts them, or None."""
-        for process in filter(str.isdigit, os.listdir('/proc')):
+    def find_processes(self, main_class):
+        """Returns the IDs, as seen from this computer, of the host's Java processes with that main class."""
+        network = os.stat(f'/run/netns/{self.name}').st_ino
+        parents = {}
+        for process in Path('/proc').glob('[0-9]*'):
             try:
-                if f'-Dcarbon.home={HOME}'.encode() in Path(f'/proc/{process}/cmdline').read_bytes() and self.is_own(process):
-                    return int(process)
+                if main_class.encode() in (process / 'cmdline').read_bytes().split(b'\0') and (process / 'ns/net').stat().st_ino == network:
+                    parents[int(process.name)] = int((process / 'stat').read_text().rpartition(')')[2].split()[1])
             except OSError:
-                pass  # it has ended
-        return None
+                pass  # The process has ended in the meantime.
+        # While Java starts a command, the child process briefly has the command line of its parent.
+        return sorted(process for process, parent in parents.items() if parent not in parents)
 
-    def do(self, command):
-        """Runs a command line of the shell there, as root."""
-        return run('ssh', *SSH, '-i', self.root.parent / 'key', f'root@{self.address}', command)
+    def server_process(self):
+        """Returns the process ID of the host's WSO2 server, or None if it is not running."""
+        return next(iter(self.find_processes('org.wso2.carbon.bootstrap.Bootstrap')), None)
 
-    def runs(self):
-        """How often its server was started."""
-        return self.log.read_text(errors='replace').count('Starting WSO2 Carbon...')
+    def start_count(self):
+        return read_log(self.log).count(SERVER_START)
 
-    def is_started(self):
-        return 'WSO2 Carbon started in' in self.log.read_text(errors='replace').rpartition('Starting WSO2 Carbon...')[2]
-
-    def last_lines(self):
-        lines = self.log.read_text(errors='replace').splitlines() if self.log.exists() else []
-        return [line[:300] for line in lines if not line.startswith('\t')][-30:]
+    def has_logged(self, text):
+        """Returns whether the server has logged the text since its last start."""
+        return text in read_log(self.log).rpartition(SERVER_START)[2]
 
     def configuration(self):
-        """The bytes of each file that people edit or add, and of its id. Its parts of the index change as members come and go."""
+        """Returns the contents of all files that administrators edit or add, and of the index node ID, by their paths.
+
+        The list of local shards is left out, because it changes whenever a member joins or leaves.
+        """
         return {str(path.relative_to(self.home)): path.read_bytes()
                 for folder in ('repository/conf', 'repository/resources/security', 'repository/components/lib')
                 for path in (self.home / folder).rglob('*') if path.is_file() and not path.name.startswith('local-shard')}
 
-    def lose_everything(self):
-        if self.server():
-            os.kill(self.server(), signal.SIGKILL)
-        self.do(f'rm -rf {HOME}* /opt/das-link')
+    def wipe(self):
+        """Kills the server and deletes its installation folder with all backups."""
+        if process := self.server_process():
+            os.kill(process, signal.SIGKILL)
+        self.run(f'rm -rf {self.installation_folder}* {SPARK_LINK}')
 
-    def differences(self, pack, home=None):
-        """Files of the pack's configuration and launchers that are others there."""
-        with zipfile.ZipFile(pack) as files:
-            paths = {entry.partition('/')[2]: entry for entry in files.namelist() if not entry.endswith('/')}
-            return [path for path, entry in paths.items() if re.match('bin/|repository/conf/', path)
-                    and files.read(entry) != ((home or self.home) / path).read_bytes()]
+
+def changed_files(pack, home):
+    """Returns the paths of the configuration files and launchers that differ between the pack and an installation folder."""
+    with zipfile.ZipFile(pack) as files:
+        entries = {entry.partition('/')[2]: entry for entry in files.namelist() if not entry.endswith('/')}
+        return [path for path, entry in entries.items()
+                if re.match('bin/|repository/conf/', path) and files.read(entry) != (home / path).read_bytes()]

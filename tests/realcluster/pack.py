@@ -1,138 +1,218 @@
-"""pack.py STORE STOCK OUT: makes the zip of a DAS 3.1.0 whose server runs. See README.md for what it is made of."""
-import hashlib
+"""Builds a product pack of DAS 3.1.0 from public packages. README.md lists what is real in it and what is a stand-in."""
+import io
 import re
 import subprocess
-import sys
 import tempfile
-import urllib.request
 import zipfile
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-STORE, STOCK, OUT = map(Path, sys.argv[1:])
-JARS = STORE / 'jars'
-TOP = 'wso2das-3.1.0/'
+HERE = Path(__file__).parent
+TOP_FOLDER = 'wso2das-3.1.0/'
 CONF = 'repository/conf/'
+PLUGINS = 'repository/components/plugins/'
 DROPINS = 'repository/components/dropins/'
-# Of the configuration, what has to be of the kernel's version.
-OF_KERNEL = tuple(CONF + name for name in (
-    'log4j2.properties', 'wso2-log-masking.properties', 'tomcat/', 'etc/launch.ini', 'etc/pax-logging.properties',
-    'etc/carboncontext-osgi-services.properties', 'etc/logging-bridge.properties'))
-# What is a bundle already, and plain jars that become one: name and version, jars, and which classes of them.
-BUNDLES = ('org.wso2.carbon.*', 'siddhi-*', 'guava-*', 'kryo-*', 'objenesis-*', 'antlr4-*', 'asm-*')
-PLAIN = {
-    ('lucene', '5.2.1'): ('lucene-*', ''),
-    ('quartz', '2.1.1'): ('quartz-*', ''),
-    ('minlog', '1.2.0'): ('minlog-*', ''),
-    ('thrift', '0.9.2.wso2v1'): ('libthrift-*', ''),
-    ('disruptor', '3.3.2'): ('disruptor-*', ''),
-    ('storm', '0.10.0'): ('storm-core-*', 'backtype/'),
-}
-ADAPTER = Path('/usr/share/java/svnClientAdapter.jar')  # between the synchronizer and SVNKit
 MANIFEST = 'META-INF/MANIFEST.MF'
-SIGNATURE = re.compile(r'META-INF/[^/]*\.(SF|RSA|DSA)')
+SAMPLE_PACK = HERE.parent.parent / 'resources/samplepack/wso2das-3.0.0'
+SVN_CLIENT_ADAPTER = Path('/usr/share/java/svnClientAdapter.jar')
+
+# These configuration files must match the version of the kernel, so the product's original files do not replace them.
+KERNEL_SPECIFIC = tuple(CONF + name for name in (
+    'tomcat/', 'etc/launch.ini', 'etc/carboncontext-osgi-services.properties', 'etc/logging-bridge.properties'))
+
+# Adds the product's role options to the kernel's launcher (facts: launcher, flags), and two variables for Spark's workers.
+LAUNCHER_ADDITION = '''
+export _SPARK_ASSEMBLY=none SPARK_SCALA_VERSION=2.10
+spark='AnalyticsEngine AnalyticsExecution AnalyticsSparkCtx'
+case " $* " in
+*' -receiverNode '*) disabled="$spark Indexing" ;;
+*' -indexerNode '*) disabled="$spark EventSink DataPurging" ;;
+*' -analyzerNode '*) disabled='Indexing EventSink DataPurging' ;;
+*' -dashboardNode '*) disabled="$spark Indexing EventSink DataPurging" ;;
+*) disabled= ;;
+esac
+for feature in $disabled; do JAVA_OPTS="$JAVA_OPTS -Ddisable$feature=true"; done
+'''
+
+# Regular expressions and their replacements, by file. They make the files of kernel 4.5 behave like those of DAS 3.1.0.
+KERNEL_EDITS = {
+    'bin/wso2server.sh': {r'\n(?=START_EXIT_STATUS=)': LAUNCHER_ADDITION},
+    CONF + 'carbon.xml': {
+        r'\$\{product.name}': 'WSO2 Data Analytics Server', r'\$\{product.key}': 'DAS', r'\$\{product.version}': '3.1.0',
+        r'\$\{default.server.role}': 'DataAnalyticsServer', '<ForceLocalCache>true': '<ForceLocalCache>false'},
+    CONF + 'axis2/axis2.xml': {r'\$\{hot(deployment|update)}': 'true'},
+    # Kernel 4.5 keeps users and the shared registry in a second database.
+    CONF + 'user-mgt.xml': {'jdbc/SHARED_DB': 'jdbc/WSO2CarbonDB'},
+    CONF + 'registry.xml': {r'(?s)<dbConfig name="govregistry">.*?/_system/config</targetPath>\s*</mount>': ''},
+    CONF + 'datasources/master-datasources.xml': {r'(?s)<datasource>\s*<name>WSO2_SHARED_DB<.*?</datasource>': ''},
+    CONF + 'log4j2.properties': {
+        # The tests read one log file, so it must not roll over, not even at midnight.
+        r'appender.CARBON_LOGFILE.policies.time.*\n': '',
+        r'(?<=CARBON_LOGFILE.policies.size.size=)10MB': '100GB',
+        r'(?m)^loggers = ': ''.join(f'logger.spark{index}.name = {name}\nlogger.spark{index}.level = WARN\n' for index, name in enumerate(
+            ('org.apache.spark', 'org.spark-project', 'akka'))) + 'loggers = spark0, spark1, spark2, '},
+}
+
+# The imports of these OSGi bundles are made dynamic. The first three are from other releases than DAS 3.1.0 and import
+# versions that the pack lacks. Kryo loads Spark's classes by name.
+DYNAMIC_IMPORTERS = re.compile(r'eventsink|analytics\.api|reader\.hadoop|kryo-')
+# Spark's executors are plain Java processes. The server's list of their jars lacks these jars of kernel 4.5.
+EXECUTOR_LIBRARIES = re.compile(r'/(xercesImpl|tomcat-juli|org.wso2(.carbon)?.securevault|org.apache.commons.commons-codec|org.eclipse.osgi.services)')
 
 
-def fetch_jars():
-    """Those of artifacts.txt. Maven itself refuses most of them, since parents of their poms are in no registry: it only
-    says where they lie."""
-    wanted = [line.split() for line in (Path(__file__).parent / 'artifacts.txt').read_text().splitlines()]
-    missing = [(checksum, path) for checksum, path in wanted if not (JARS / path.rpartition('/')[2]).exists()]
-    if not missing:
-        return
-    said = subprocess.run(['mvn', '-B', '-ntp', '-q', 'org.apache.maven.plugins:maven-help-plugin:3.4.0:evaluate',
-                           '-Dexpression=project.repositories[0].url', '-DforceStdout'], check=True, stdout=subprocess.PIPE, text=True).stdout
-    repository = re.search(r'http[\w:/.-]+', said).group()
-
-    def fetch(jar):
-        checksum, path = jar
-        with urllib.request.urlopen(f'{repository}/{path}') as source:
-            data = source.read()
-        if hashlib.sha256(data).hexdigest() != checksum:
-            sys.exit(f'{path} is not what it was')
-        place = JARS / path.rpartition('/')[2]
-        place.with_suffix('.part').write_bytes(data)
-        place.with_suffix('.part').rename(place)
-
-    with ThreadPoolExecutor(4) as pool:
-        list(pool.map(fetch, missing))
+def read_zip(archive):
+    """Returns the contents of the files in a zip archive by their paths. The archive is a path or bytes."""
+    with zipfile.ZipFile(io.BytesIO(archive) if isinstance(archive, bytes) else archive) as source:
+        return {path: source.read(path) for path in source.namelist()}
 
 
-def manifest(**headers):
-    """Its lines may have 72 bytes; a longer one goes on behind a blank."""
-    text = ''
-    for name, value in {'Manifest_Version': '1.0', **headers}.items():
-        line = f'{name.replace("_", "-")}: {value}'
-        text += line[:70] + ''.join('\r\n ' + line[at:at + 69] for at in range(70, len(line), 69)) + '\r\n'
-    return text + '\r\n'
+def read_folder(folder, pattern='**/*'):
+    return {str(path.relative_to(folder)): path.read_bytes() for path in sorted(folder.glob(pattern)) if path.is_file()}
 
 
-def bundle(path, name, version, jars, only=''):
-    """One OSGi bundle of plain jars: it offers all packages, and takes what it needs when it needs it."""
-    files, services = {}, {}
+def make_zip(files):
+    """Returns an uncompressed zip archive, which saves processor time on each host. A path that ends with a slash is a folder."""
+    archive = io.BytesIO()
+    with zipfile.ZipFile(archive, 'w') as target:
+        for path, content in files.items():
+            entry = zipfile.ZipInfo(path, (2016, 9, 1, 0, 0, 0))
+            entry.external_attr = (0o40755 if path.endswith('/') else 0o100755 if path.endswith('.sh') else 0o100644) << 16
+            target.writestr(entry, content)
+    return archive.getvalue()
+
+
+def make_jar(headers, files):
+    manifest = ''
+    for name, value in {'Manifest-Version': '1.0', **headers}.items():
+        line = f'{name}: {value}'  # A line of a manifest has at most 72 bytes, and continues after a space.
+        manifest += '\r\n '.join(line[start:start + 69] for start in range(0, len(line), 69)) + '\r\n'
+    return make_zip({MANIFEST: manifest + '\r\n', **files})
+
+
+def make_osgi_bundle(name, version, jars, include='', export='', headers=None):
+    """Combines plain jars, each a dictionary of files, into an OSGi bundle that imports any package on demand.
+
+    The bundle contains the files whose paths start with `include`, and exports the packages that start with `export`.
+    Each of the two is a prefix or a tuple of prefixes.
+    """
+    files = {}
     for jar in jars:
-        with zipfile.ZipFile(jar) as source:
-            for entry in source.namelist():
-                if entry.startswith('META-INF/services/'):
-                    services[entry] = services.get(entry, b'') + source.read(entry).strip() + b'\n'
-                elif entry.startswith(only) and entry != MANIFEST and not SIGNATURE.fullmatch(entry):
-                    files.setdefault(entry, source.read(entry))
-    packages = sorted({entry.rpartition('/')[0].replace('/', '.') for entry in files
-                       if entry.endswith('.class') and '/' in entry and not entry.startswith('META-INF')})
-    with zipfile.ZipFile(path, 'w', zipfile.ZIP_DEFLATED, compresslevel=1) as target:
-        target.writestr(MANIFEST, manifest(
-            Bundle_ManifestVersion='2', Bundle_SymbolicName=name, Bundle_Version=version, DynamicImport_Package='*',
-            Export_Package=','.join(f'{package};version="{version}"' for package in packages)))
-        # Some of them look for resources by their folder.
-        folders = {f'{parent}/': b'' for entry in files for parent in Path(entry).parents if parent.name}
-        for entry, data in {**folders, **services, **files}.items():
-            target.writestr(entry, data)
-    return path
+        for path, content in jar.items():
+            if path.startswith('META-INF/services/') or path == 'reference.conf':
+                files[path] = files.get(path, b'') + content.strip() + b'\n'
+            elif path.startswith(include) and not re.fullmatch(r'META-INF/[^/]*\.(MF|SF|RSA|DSA|LIST)', path):
+                files.setdefault(path, content)
+    packages = {path.rpartition('/')[0].replace('/', '.') for path in files if path.endswith('.class')}
+    exports = ','.join(f'{package};version="{version}"' for package in sorted(packages)
+                       if package and '-' not in package and package.startswith(export))
+    headers = {'Bundle-ManifestVersion': '2', 'Bundle-SymbolicName': name, 'Bundle-Version': version, 'DynamicImport-Package': '*',
+               **({'Export-Package': exports} if exports else {}), **(headers or {})}
+    # Some libraries look up their resources by folder, so folders need entries too.
+    folders = {f'{parent}/': b'' for path in files for parent in Path(path).parents if parent.name}
+    return {f'{name}.jar': make_jar(headers, {**folders, **files})}
 
 
-def queue(folder):
-    classes = folder / 'classes'
-    classes.mkdir()
-    sources = (Path(__file__).parent / 'java').rglob('*.java')
-    subprocess.run([STORE / 'java/bin/javac', '-nowarn', '-d', classes, *sources], check=True)
-    jar = folder / 'queue-classes.jar'
-    with zipfile.ZipFile(jar, 'w') as target:
-        for path in classes.rglob('*.class'):
-            target.write(path, path.relative_to(classes))
-    return bundle(folder / 'queue.jar', 'queue', '0.7.0', [jar])
+def with_dynamic_imports(jar):
+    files = read_zip(jar)
+    headers = dict(line.split(': ', 1) for line in files.pop(MANIFEST).decode().replace('\r\n ', '').splitlines() if line)
+    del headers['Import-Package']
+    return make_jar({**headers, 'DynamicImport-Package': '*'}, files)
 
 
-def added(folder):
-    """The files that the kernel lacks, or has otherwise, by their paths in the pack."""
-    files = {str(path.relative_to(STOCK)): path for path in STOCK.rglob('*') if path.is_file()}
-    files = {name: path for name, path in files.items() if not name.startswith(OF_KERNEL)}
-    jars = [jar for pattern in BUNDLES for jar in JARS.glob(pattern + '.jar')] + [queue(folder)]
-    jars.append(bundle(folder / 'adapter.jar', 'svn-client-adapter', '1.10.12', [ADAPTER]))
-    for (name, version), (pattern, only) in PLAIN.items():
-        jars.append(bundle(folder / f'{name}.jar', name, version, sorted(JARS.glob(pattern + '.jar')), only))
-    return {**files, **{DROPINS + jar.name: jar for jar in jars}}
+def write_files(folder, files):
+    for path, content in files.items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_bytes(content)
 
 
-def main():
-    fetch_jars()
-    with (tempfile.TemporaryDirectory() as folder, zipfile.ZipFile(JARS / 'wso2carbon-core-4.5.1.zip') as kernel,
-          zipfile.ZipFile(OUT, 'w', zipfile.ZIP_DEFLATED, compresslevel=1) as pack):
-        files = added(Path(folder))
-        for entry in kernel.infolist():
-            name = entry.filename.partition('/')[2]
-            # Its deployment.toml would write the others anew at each start.
-            if not name or name in files or name.startswith(CONF) and not name.startswith(OF_KERNEL):
-                continue
-            data = kernel.read(entry)
-            if name.endswith('log4j2.properties'):  # the products begin a new log at midnight only (facts: logs, file)
-                data = data.replace(b'CARBON_LOGFILE.policies.size.size=10MB', b'CARBON_LOGFILE.policies.size.size=100GB')
-            entry.filename = TOP + name
-            pack.writestr(entry, data)
-            if name == 'dbscripts/mysql.sql':
-                pack.writestr(TOP + 'dbscripts/mysql5.7.sql', data)
-        pack.writestr(TOP + 'dbscripts/metrics/mysql.sql', 'CREATE TABLE METRIC_COUNTER (ID BIGINT PRIMARY KEY);\n')  # nothing here measures
-        for name, path in files.items():
-            pack.write(path, TOP + name)
+class PackBuilder:
+    def __init__(self, store):
+        self.store = store
+        self.kernel = {path.partition('/')[2]: content for path, content in read_zip(*store.files('kernel')).items()}
 
+    def build_pack(self, path, stock, with_events):
+        """Writes the pack. The configuration files in the folder `stock`, if it exists, replace all others.
 
-main()
+        Only a pack with events can receive events, store them in HBase and run Spark. Its servers take longer to start.
+        """
+        bundles = self._server_bundles() | (self._event_bundles() if with_events else {})
+        original_files = {name: content for name, content in read_folder(stock, CONF + '**/*').items() if not name.startswith(KERNEL_SPECIFIC)}
+        files = self._edited_kernel() | self._analytics_configuration() | original_files
+        files |= {DROPINS + name: content for name, content in bundles.items()}
+        path.write_bytes(make_zip({TOP_FOLDER + name: content for name, content in files.items()}))
+
+    def build_publisher(self, folder):
+        """Fills the folder with the program java/publisher, its jars, its configuration and its truststore."""
+        agent = self._event_bundle('databridge.agent')
+        jars = [agent, *self.store.files('thrift', 'disruptor', 'logging'),
+                *(jar for jar in self.store.files('server-bundles', 'event-bundles') if 'databridge.commons' in jar.name)]
+        files = {jar.name: jar.read_bytes() for jar in jars} | self._compile('publisher')
+        files |= self._kernel_files(r'/(commons-pool|com.google.gson|httpcore|org.wso2.securevault|axiom|org.wso2.carbon.(utils|base))_')
+        files['client-truststore.jks'] = self.kernel['repository/resources/security/client-truststore.jks']
+        files['data-agent-config.xml'] = read_zip(agent)['data-agent-config.xml']
+        files['log4j.properties'] = (b'log4j.rootLogger=INFO,out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\n'
+                                     b'log4j.appender.out.layout=org.apache.log4j.TTCCLayout\n')
+        write_files(folder, files)
+
+    def _edited_kernel(self):
+        files = {path: content for path, content in self.kernel.items() if path}
+        del files[CONF + 'deployment.toml']  # With this file, the kernel overwrites its configuration at each start.
+        for path, edits in KERNEL_EDITS.items():
+            text = files[path].decode()
+            for pattern, replacement in edits.items():
+                text, count = re.subn(pattern, replacement, text)
+                assert count, f'{path} does not contain {pattern}'
+            files[path] = text.encode()
+        files['dbscripts/mysql5.7.sql'] = files['dbscripts/mysql.sql']
+        return files | {'lib/endorsed/': b'', 'lib_managed/jars/': b''}  # Spark fails if it cannot list these folders.
+
+    def _analytics_configuration(self):
+        files = read_folder(HERE / 'files')
+        for pattern in 'datasources/metrics-datasources.xml', 'security/cipher-*.properties':
+            files |= read_folder(SAMPLE_PACK, CONF + pattern)
+        for bundle, name in ('databridge.core', 'data-bridge-config.xml'), ('databridge.agent', 'data-agent-config.xml'):
+            files[f'{CONF}data-bridge/{name}'] = read_zip(self._event_bundle(bundle))[name]
+        return files
+
+    def _server_bundles(self):
+        return (self._ready_made_bundles('server-bundles')
+                | self._library('lucene') | self._library('quartz') | self._library('minlog') | self._library('disruptor')
+                | self._library('thrift', version='0.9.2.wso2v1') | self._library('storm', include='backtype/')
+                | make_osgi_bundle('svn-client-adapter', '1.10.12', [read_zip(SVN_CLIENT_ADAPTER)])
+                | make_osgi_bundle('queue', '0.7.0', [self._compile('queue')]))
+
+    def _event_bundles(self):
+        # The inner jar hides the stand-in binder from the executors, which have a real one.
+        spark = [*map(read_zip, self.store.files('spark')), {'binder.jar': make_zip(self._compile('binder'))}]
+        executors = map(read_zip, [*self.store.files('logging'), *self._kernel_files(EXECUTOR_LIBRARIES).values()])
+        return (self._ready_made_bundles('event-bundles') | self._library('httpclient')
+                | self._library('hbase', include=('org/apache/', 'core-', 'hbase-', 'mapred-', 'yarn-'), export='org.apache.h')
+                | make_osgi_bundle('spark', '1.6.2', spark, export=('org.apache.spark', 'scala'), headers={'Bundle-ClassPath': '.,binder.jar'})
+                | make_osgi_bundle('executors', '1.0.0', executors, export=())
+                | make_osgi_bundle('hbase-store', '1.2.7', [self._compile('hbase')])
+                # OSGi bundles start in alphabetical order. Thrift opens its port only if this one starts with the data bridge.
+                | make_osgi_bundle('org.wso2.carbon.databridge.standin', '1.0.0', [self._compile('events')], export=(),
+                                   headers={'Bundle-Activator': 'standin.Activator'}))
+
+    def _ready_made_bundles(self, section):
+        return {jar.name: with_dynamic_imports(jar) if DYNAMIC_IMPORTERS.search(jar.name) else jar.read_bytes() for jar in self.store.files(section)}
+
+    def _library(self, section, version=None, **options):
+        """Returns the OSGi bundle for a section of artifacts.txt. By default it has the version of the first jar."""
+        version = version or self.store.artifacts[section][0].version
+        return make_osgi_bundle(section, version, map(read_zip, self.store.files(section)), **options)
+
+    def _event_bundle(self, name):
+        return next(jar for jar in self.store.files('event-bundles') if jar.name.startswith(f'org.wso2.carbon.{name}-'))
+
+    def _kernel_files(self, pattern):
+        """Returns the jars of the kernel whose paths match the regular expression, by their file names."""
+        return {path.rpartition('/')[2]: content for path, content in sorted(self.kernel.items()) if path.endswith('.jar') and re.search(pattern, path)}
+
+    def _compile(self, name):
+        """Compiles a folder of java/ and returns the class files."""
+        with tempfile.TemporaryDirectory() as libraries, tempfile.TemporaryDirectory() as classes:
+            write_files(Path(libraries), self._kernel_files(PLUGINS + '(org.wso2|org.eclipse.osgi|axis2|com.google.gson)'))
+            class_path = [*self.store.files('server-bundles', 'event-bundles', 'hbase', 'spark'), f'{libraries}/*']
+            subprocess.run([self.store.java / 'bin/javac', '-J-XX:TieredStopAtLevel=1', '-nowarn', '-proc:none', '-d', classes,
+                            '-cp', ':'.join(map(str, class_path)), *(HERE / 'java' / name).rglob('*.java')], check=True)
+            return read_folder(Path(classes))

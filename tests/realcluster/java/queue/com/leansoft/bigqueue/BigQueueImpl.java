@@ -2,7 +2,7 @@ package com.leansoft.bigqueue;
 
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** Stands in for a library that no registry has: holds in memory what that one keeps in files. */
+/** A stand-in for the BigQueue library, which is in no public package. It keeps its entries in memory instead of in files. */
 public class BigQueueImpl implements IBigQueue {
     private final ConcurrentLinkedDeque<byte[]> entries = new ConcurrentLinkedDeque<>();
 

@@ -3,7 +3,7 @@ package com.leansoft.bigqueue;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** The part of the queue's interface that the server calls. */
+/** The methods of the BigQueue library that the server calls. */
 public interface IBigQueue extends Closeable {
     boolean isEmpty();
 

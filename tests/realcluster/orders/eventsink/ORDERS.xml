@@ -1,0 +1,14 @@
+<EventStoreConfiguration>
+    <Source><StreamId>orders:1.0.0</StreamId></Source>
+    <RecordStoreName>EVENT_STORE</RecordStoreName>
+    <TableSchema>
+        <ColumnDefinition>
+            <Name>batch</Name><Type>STRING</Type>
+            <EnableIndexing>true</EnableIndexing><IsPrimaryKey>false</IsPrimaryKey><EnableScoreParam>false</EnableScoreParam>
+        </ColumnDefinition>
+        <ColumnDefinition>
+            <Name>number</Name><Type>INTEGER</Type>
+            <EnableIndexing>true</EnableIndexing><IsPrimaryKey>false</IsPrimaryKey><EnableScoreParam>false</EnableScoreParam>
+        </ColumnDefinition>
+    </TableSchema>
+</EventStoreConfiguration>

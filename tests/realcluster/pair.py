@@ -1,0 +1,328 @@
+"""Scenarios with two or three nodes. Their pack has neither event receivers nor Spark, so that the many restarts are quick."""
+import contextlib
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import threading
+import zipfile
+from pathlib import Path
+
+from checks import expect, wait_for
+from cluster import Cluster, have_all_joined
+from hosts import DEFAULT_HOME, GATEWAY, INITIAL_HOSTS_FILE, SERVER_USER, SPARK_LINK, Host, changed_files, read_log, run
+
+ALL_ROLES = ['receiver', 'indexer', 'analyzer', 'dashboard']
+ROLES = {'node1': ALL_ROLES, 'node2': ALL_ROLES, 'node3': ['indexer', 'dashboard']}
+PAIR = ('node1', 'node2')
+# A file and a secret that an administrator has added, and that are not part of any plan.
+CUSTOM_FILE = 'repository/resources/security/partner.jks'
+CUSTOM_SECRET = b'secret of a partner'
+STARTED_MESSAGE = 'WSO2 Carbon started in'
+
+
+class RestartRecorder:
+    """Records when servers stop and start. `events` is a list of (node ID, whether its server runs now)."""
+
+    def __init__(self, cluster):
+        self.cluster = cluster
+        self.events = []
+        self.running = set(cluster.servers())
+        self.is_finished = threading.Event()
+        self.thread = threading.Thread(target=self._record, daemon=True)
+        self.thread.start()
+
+    def _record(self):
+        while not self.is_finished.wait(0.3):
+            running = set(self.cluster.servers())
+            self.events += [(node, node in running) for node in sorted(running ^ self.running)]
+            self.running = running
+
+    def restarted_one_by_one(self, *nodes):
+        """Returns whether exactly these nodes restarted, and each one ran again before the next one stopped."""
+        stopped = [node for node, runs in self.events if not runs]
+        return sorted(stopped) == sorted(nodes) and self.events == [(node, runs) for node in stopped for runs in (False, True)]
+
+    def restarted_together(self):
+        return [runs for _, runs in self.events] == [False, False, True, True]
+
+    def __str__(self):
+        return str(self.events)
+
+
+class SmallCluster(Cluster):
+    """Three empty hosts, and a plan without nodes."""
+
+    def __init__(self, program, store, pack, folder):
+        super().__init__(program, store, pack, folder, 'minimum-ha')
+        self.hosts = {node: Host(folder, number, store.java) for number, node in enumerate(ROLES, 1)}
+        self.pair = [self.hosts[node] for node in PAIR]
+        self.plan['pattern'] = 'custom'
+        self.plan['databases']['metrics'] = {'type': 'h2'}
+        self.plan['deploymentSync'] = {'kind': 'none'}
+
+    def node_plan(self, node):
+        return {'id': node, 'roles': ROLES[node], 'ip': self.hosts[node].address, 'port': 4000, 'portOffset': 0, 'home': DEFAULT_HOME,
+                'database': f'das_{node}', 'hostName': f'{node}.example', 'managementHostName': f'mgt.{node}.example'}
+
+    def set_nodes(self, *nodes):
+        self.plan['nodes'] = [self.node_plan(node) for node in nodes]
+
+    @contextlib.contextmanager
+    def record_restarts(self):
+        recorder = RestartRecorder(self)
+        yield recorder
+        recorder.is_finished.set()
+        recorder.thread.join()
+
+    def expect_running(self, *nodes):
+        wait_for('all servers finish starting', lambda: all(self.hosts[node].has_logged(STARTED_MESSAGE) for node in nodes))
+        expect(f'{", ".join(nodes)} run', tuple(self.servers()) == nodes, self.servers())
+        # While a server waits for a member, it logs no members (facts: logs, members).
+        outcome = wait_for('no server waits for a member', lambda: self.verify(nodes),
+                           lambda outcome: 'member.missing' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
+        expect('das-setup verify reports that each node sees the others', have_all_joined(outcome.output, nodes), outcome)
+        expect('its only errors are about Spark, which this pack lacks',
+               outcome.exit_code == 1 and not re.search('(?m)^error  (?!spark)', outcome.output), outcome)
+
+
+class DeployedPair(SmallCluster):
+    """DAS Setup deploys a pair, changes it under adverse conditions, and undoes everything."""
+
+    STEPS = ('deploy_to_empty_hosts', 'deploy_without_changes', 'change_database_user', 'lose_connection', 'add_node',
+             'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count', 'undo_all_deployments')
+
+    def deploy_to_empty_hosts(self):
+        self.set_nodes(*PAIR)
+        self.deploy()
+        self.expect_running(*PAIR)
+
+    def deploy_without_changes(self):
+        before = self.servers()
+        self.deploy()
+        expect('no server restarted', self.servers() == before, (before, self.servers()))
+
+    def change_database_user(self):
+        self.use_new_database_user('das2', 'second "password" $1')
+        with self.record_restarts() as restarts:
+            self.deploy()
+        expect('each node restarted once while the other one ran', restarts.restarted_one_by_one(*PAIR), restarts)
+        self.expect_running(*PAIR)
+
+    def lose_connection(self):
+        """Kills das-setup, Ansible and their SSH connections just after a server has stopped."""
+        self.use_new_database_user('das3', 'third')
+        start_count = sum(host.start_count() for host in self.pair)
+        deployment = threading.Thread(target=self.deploy, kwargs={'exit_code': -signal.SIGKILL})
+        deployment.start()
+        wait_for('a server stops', lambda: len(self.servers()) < len(PAIR))
+        run('pkill', '-KILL', '^(das-setup|ansible.*|ssh)$')  # This process namespace contains only the test's processes.
+        deployment.join()
+        wait_for('the host starts the server again', lambda: sum(host.start_count() for host in self.pair) > start_count)
+        self.expect_running(*PAIR)
+        with self.record_restarts() as restarts:
+            self.deploy()
+        expect('the same command restarts only the other node', restarts.restarted_one_by_one('node1'), restarts)
+        self.expect_running(*PAIR)
+
+    def add_node(self):
+        before = self.servers()
+        self.set_nodes(*PAIR, 'node3')
+        self.deploy()
+        expect('the other servers kept running', before.items() <= self.servers().items(), (before, self.servers()))
+        self.expect_running(*PAIR, 'node3')
+
+    def deploy_wrong_password(self):
+        before, password = self.servers(), self.password
+        self.password = 'unknown to the database'
+        output = self.deploy(exit_code=1)
+        expect('the connection test prevents the deployment', 'Access denied' in output and self.servers() == before, output)
+        output = self.deploy('--no-databases', exit_code=1)
+        self.password = password
+        expect('without that test, the deployment names the cause and restores the node',
+               'Access denied by the database server' in output and 'It is running again with its previous files' in output, output)
+        after = self.servers()
+        expect('the other servers kept running', len(before.items() - after.items()) == 1, (before, after))
+        self.expect_running(*PAIR, 'node3')
+
+    def remove_node(self):
+        before = self.servers()
+        self.set_nodes(*PAIR)
+        self.deploy('--yes')
+        expect('only the removed server stopped', self.servers() == {node: before[node] for node in PAIR}, (before, self.servers()))
+        self.expect_original_files(self.hosts['node3'].home)
+        self.expect_running(*PAIR)
+
+    def recover_from_power_cut(self):
+        self.cut_power()
+        self.start_services()
+        self.expect_running(*PAIR)
+
+    def lose_task_server_count(self):
+        """Hazelcast sometimes loses the count of task servers in a rolling restart. The next node that starts then waits
+        for a task server that is already running. Servers that start in standalone mode are not counted either.
+        """
+        files = {path: path.read_bytes() for path in (host.home / 'repository/conf/etc/tasks-config.xml' for host in self.pair)}
+        self.cut_power()
+        for path, content in files.items():
+            path.write_bytes(content.replace(b'>AUTO<', b'>STANDALONE<'))
+        self.start_services()
+        self.expect_running(*PAIR)
+        for path, content in files.items():
+            path.write_bytes(content)
+
+        self.use_new_database_user('das4', 'fourth')
+        with self.record_restarts() as restarts:
+            self.deploy()
+        expect('the waiting node restarted twice while the other one ran', restarts.restarted_one_by_one('node2', 'node2', 'node1'), restarts)
+        self.expect_running(*PAIR)
+
+    def undo_all_deployments(self):
+        for _ in range(8):
+            if self.servers():
+                self.deploy('--back', '--yes')
+        expect('no server runs', not self.servers(), self.servers())
+        for host in self.pair:
+            remains = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']
+            expect(f'{host.name} has only the renamed installation folder', [path.name.partition('.')[0] for path in remains] == [host.home.name], remains)
+            self.expect_original_files(remains[0])
+            hosts_file = (host.root / 'etc/hosts').read_text()
+            expect('its hosts file is restored', hosts_file == INITIAL_HOSTS_FILE, hosts_file)
+
+    # Helpers
+
+    def expect_original_files(self, home):
+        changed = changed_files(self.pack, home)
+        expect('its configuration and launchers are those of the pack', not changed, changed)
+
+    def cut_power(self):
+        """Kills all servers. Their PID files remain, and name a process that runs, as can happen after a reboot."""
+        for process in self.servers().values():
+            os.kill(process, signal.SIGKILL)
+        wait_for('all servers end', lambda: not self.servers())
+        for host in self.hosts.values():
+            if (host.home / 'wso2carbon.pid').exists():
+                (host.home / 'wso2carbon.pid').write_text('1\n')
+
+    def start_services(self):
+        """Starts each server as systemd would, with the command in the unit that the bundle's service.sh prints."""
+        self.das_setup('bundle', self.plan_file, '--out', self.folder / 'bundles')
+        start_counts = {node['id']: self.hosts[node['id']].start_count() for node in self.plan['nodes']}
+        for node in start_counts:
+            host = self.hosts[node]
+            with zipfile.ZipFile(self.folder / f'bundles/{node}.zip') as bundle:
+                (host.root / 'root/service.sh').write_bytes(bundle.read('das-setup/service.sh'))
+            command = re.search('(?m)^ExecStart=(.*)$', host.run(f'sh service.sh --print {DEFAULT_HOME}')).group(1)
+            host.run(f'cd /; setsid su -s /bin/sh {SERVER_USER} -c {shlex.quote("exec " + command)} >/dev/null 2>&1 </dev/null &')
+        wait_for('all servers start', lambda: all(self.hosts[node].start_count() > count for node, count in start_counts.items()))
+
+
+class ImportedPair(SmallCluster):
+    """DAS Setup imports a pair that an administrator has set up by hand, and then changes it."""
+
+    STEPS = ('import_pair', 'change_password', 'undo_password_change', 'copy_nodes_from_peer')
+
+    def import_pair(self):
+        """The import gets only one address and a user who may use sudo."""
+        self.use_new_database_user('theirs', 'old password')
+        self.set_up_by_hand()
+        self.expect_running(*PAIR)
+        before = self.configurations()
+        for host in self.hosts.values():
+            host.run('useradd -p "*" -d /tmp visitor && echo "visitor ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/visitor')
+        self.das_setup('import', f'visitor@{self.pair[0].address}', '--yes', '--new-keys', '--settings', self.settings, '--out', self.plan_file)
+        self.plan = json.loads(self.plan_file.read_text())
+        password, self.password = self.password, ''
+        self.das_setup('diff', self.plan_file)  # An imported plan needs no password to show its changes.
+        self.password = password
+        expect('the plan has both nodes', tuple(node['id'] for node in self.plan['nodes']) == PAIR, self.plan)
+        expect('no file has changed', self.configurations() == before)
+        snapshots = b''.join(path.read_bytes() for path in self.folder.glob('cluster.snapshots/*'))
+        expect('no password has left a node', snapshots and b'old password' not in snapshots and CUSTOM_SECRET not in snapshots)
+
+    def change_password(self):
+        self.owner = ''
+        self.expect_password_change('old password', 'new password')
+        self.owner = SERVER_USER
+        users = {Path(f'/proc/{process}').owner() for process in self.servers().values()}
+        expect('each server runs as the same user as before', users == {SERVER_USER}, users)
+
+    def undo_password_change(self):
+        self.expect_password_change('new password', 'old password', '--back', '--yes')
+
+    def copy_nodes_from_peer(self):
+        """One node loses all its files, and one node is added."""
+        peer, lost, added = self.hosts.values()
+        before, peer_process = lost.configuration(), peer.server_process()
+        lost.wipe()
+        self.plan['source'] = str(self.pack)
+        output = self.deploy(exit_code=2)
+        expect('the lost node is not rebuilt from the pack alone', 'node2 has lost its configuration' in output, output)
+        self.plan['nodes'][1]['like'] = 'node1'
+        self.plan['nodes'].append(dict(self.node_plan('node3'), like='node1'))
+        self.plan['pattern'] = 'custom'
+        self.deploy()
+        expect('the peer kept running', peer.server_process() == peer_process)
+        after = lost.configuration()
+        changed = [path for path in before if before[path] != after.get(path) and not path.endswith(('axis2.xml', 'tasks-config.xml'))]
+        expect('the lost node has its files and its index node ID again', not changed, changed)
+        expect("the added node has the administrator's custom file", CUSTOM_SECRET in added.configuration()[CUSTOM_FILE])
+        self.expect_running(*PAIR, 'node3')
+        servers = self.servers()
+        self.deploy()
+        expect('another deployment changes nothing', self.servers() == servers and CUSTOM_FILE in added.configuration())
+
+    # Helpers
+
+    def configurations(self):
+        return [host.configuration() for host in self.pair]
+
+    def set_up_by_hand(self):
+        """Installs and starts a correct pair with custom additions and without any trace of DAS Setup."""
+        self.set_nodes(*PAIR)
+        self.das_setup('databases', self.save_plan(), '--create', '--tables')
+        self.das_setup('bundle', self.plan_file, '--full', '--out', self.folder / 'bundles')
+        home = DEFAULT_HOME
+        for host in self.pair:
+            shutil.move(self.folder / f'bundles/{host.name}.zip', host.root / 'root/pack.zip')
+            host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && cat {home}/das-setup/hosts >>/etc/hosts && rm -r {home}/das-setup')
+            (host.home / CUSTOM_FILE).write_bytes(CUSTOM_SECRET)
+            for name in 'carbon.xml', 'datasources/master-datasources.xml':
+                with (host.home / 'repository/conf' / name).open('ab') as file:
+                    file.write(b'<!-- <password>%s</password> -->' % CUSTOM_SECRET)
+            host.run(f'chown -R {SERVER_USER}: {home} && chmod 700 {home} && ln -sfn {home} {SPARK_LINK}')
+            host.run(f'cd {home} && setsid su -s /bin/sh {SERVER_USER} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')
+
+    def expect_password_change(self, old, new, *deploy_options):
+        expected = [{path: content.replace(old.encode(), new.encode()) for path, content in files.items()} for files in self.configurations()]
+        self.database.execute(f"ALTER USER theirs IDENTIFIED BY '{new}'")
+        self.password = new
+        with self.record_restarts() as restarts:
+            self.deploy(*deploy_options)
+        expect('both servers stopped before one started', restarts.restarted_together(), restarts)
+        expect('only the password has changed in the files', self.configurations() == expected)
+        self.expect_running(*PAIR)
+
+
+class FirstHour(SmallCluster):
+    """A new user deploys a pair with the window. firsthour.cpp operates the window."""
+
+    STEPS = ('deploy_with_the_window',)
+
+    def deploy_with_the_window(self):
+        self.use_new_database_user('wso2', 'first hour')
+        (self.folder / 'ssh_config').write_text(f'IdentityFile {self.folder}/key\nUserKnownHostsFile {self.folder}/known\n')
+        run('mount', '--bind', self.folder / 'ssh_config', '/etc/ssh/ssh_config')
+        tests = self.program.parent.parent / 'tests'  # The program also saves its screenshots there.
+        result = subprocess.run([tests / 'firsthour'], cwd=tests, text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'QT_QPA_PLATFORM': 'offscreen',
+                                     'QTEST_FUNCTION_TIMEOUT': '900000', 'DBUS_SESSION_BUS_ADDRESS': 'disabled:', 'DAS_PACK': str(self.pack),
+                                     'DAS_DATABASE_HOST': GATEWAY, 'DAS_DATABASE_PASSWORD': self.password,
+                                     'DAS_ADDRESSES': '\n'.join(host.address for host in self.pair)})
+        expect('four typed values lead to a running pair', result.returncode == 0, result.stdout)
+        logs = [read_log(host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log') for host in self.pair]
+        expect('both servers have started', all(STARTED_MESSAGE in log for log in logs))
+        expect('one server has seen the other one join', any('Member joined' in log for log in logs))

@@ -1,0 +1,86 @@
+"""The servers that a cluster depends on. They end together with the test's process namespace."""
+import shutil
+import subprocess
+
+from checks import wait_for
+from hosts import GATEWAY, JAVA_OPTIONS, Host, read_log, run
+
+
+class Database:
+    """A MySQL server on this computer."""
+
+    def __init__(self, folder, package):
+        options = ('--no-defaults', '--user=root', f'--datadir={folder}/data', f'--lc-messages-dir={package}/share/mysql')
+        socket = folder / 'socket'
+        run(package / 'bin/mysqld', *options, '--initialize-insecure')
+        self.client = (package / 'bin/mysql', '--no-defaults', '--user=root', f'--socket={socket}')
+        self.log = folder / 'mysqld.log'
+        with self.log.open('w') as log:
+            subprocess.Popen([package / 'bin/mysqld', *options, f'--bind-address={GATEWAY}', f'--socket={socket}',
+                              '--innodb-flush-log-at-trx-commit=0', '--max-connections=1000'], stdout=log, stderr=log)
+        wait_for('MySQL starts', lambda: read_log(self.log), lambda text: 'ready for connections' in text)
+
+    def execute(self, statements):
+        run(*self.client, '--execute', statements)
+
+
+def start_subversion(folder, user, password):
+    """Starts a Subversion server with an empty repository on this computer, and returns the URL of a folder in it."""
+    repository = folder / 'repository'
+    run('svnadmin', 'create', repository)
+    (repository / 'conf/svnserve.conf').write_text('[general]\nanon-access = none\npassword-db = passwd\n')
+    (repository / 'conf/passwd').write_text(f'[users]\n{user} = {password}\n')
+    run('svnserve', '--daemon', '--root', repository, '--listen-host', GATEWAY)
+    return f'svn://{GATEWAY}/das'
+
+
+class HBase:
+    """ZooKeeper, HDFS and HBase on a host of their own, with their usual ports."""
+
+    MASTER_PORT = 16000
+
+    def __init__(self, folder, store):
+        self.host = Host(folder, 20, store.java)
+        self.folder = self.host.root / 'opt'
+        shutil.copytree(store.hadoop, self.folder / 'jars')
+        self._write_configuration()
+        name_node = 'org.apache.hadoop.hdfs.server.namenode.NameNode'
+        self.host.run(self._java_command(f'{name_node} -format -nonInteractive'))
+        # The long tick of ZooKeeper allows long sessions, which survive the pauses of a busy machine.
+        self._start('zookeeper', 'org.apache.zookeeper.server.ZooKeeperServerMain 2181 data/zookeeper 10000')
+        self._start('namenode', name_node)
+        self._start('datanode', 'org.apache.hadoop.hdfs.server.datanode.DataNode')
+        self._wait_for_log('zookeeper', 'binding to port')
+        self._wait_for_log('datanode', 'uccessfully sent block report')
+        self._start('master', 'org.apache.hadoop.hbase.master.HMaster start')
+        self._start('regionserver', 'org.apache.hadoop.hbase.regionserver.HRegionServer start')
+        self._wait_for_log('master', 'Master has completed initialization')
+
+    def _write_configuration(self):
+        name = self.host.name
+        with (self.host.root / 'etc/hosts').open('a') as hosts_file:
+            hosts_file.write(f'{self.host.address} {name}\n')
+        conf = self.folder / 'conf'
+        for web_pages in 'hdfs', 'datanode':  # The jars lack these folders, and HDFS does not start without them.
+            (conf / 'webapps' / web_pages).mkdir(parents=True)
+        (conf / 'log4j.properties').write_text(
+            'log4j.rootLogger=INFO,out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\nlog4j.appender.out.layout=org.apache.log4j.TTCCLayout\n')
+        settings_by_file = {
+            'core-site.xml': {'fs.defaultFS': f'hdfs://{name}:9000', 'hadoop.tmp.dir': '/opt/data'},
+            'hdfs-site.xml': {'dfs.replication': 1},
+            'hbase-site.xml': {'hbase.rootdir': f'hdfs://{name}:9000/hbase', 'hbase.cluster.distributed': 'true',
+                               'hbase.zookeeper.quorum': name, 'zookeeper.session.timeout': 200_000, 'hbase.master.info.port': -1,
+                               'hbase.regionserver.info.port': -1, 'hbase.regionserver.handler.count': 8}}
+        for file, settings in settings_by_file.items():
+            properties = ''.join(f'<property><name>{key}</name><value>{value}</value></property>' for key, value in settings.items())
+            (conf / file).write_text(f'<configuration>{properties}</configuration>')
+
+    @staticmethod
+    def _java_command(arguments):
+        return f"cd /opt; /opt/java/bin/java {JAVA_OPTIONS} -Xmx300m -cp 'conf:jars/*' {arguments}"
+
+    def _start(self, name, arguments):
+        self.host.run(self._java_command(f'{arguments} >{name}.log 2>&1 </dev/null &'))
+
+    def _wait_for_log(self, name, text):
+        wait_for(f'{name}.log contains "{text}"', lambda: text in read_log(self.folder / f'{name}.log'))
