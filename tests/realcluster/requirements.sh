@@ -3,7 +3,7 @@
 
 store=$(realpath -m "${DAS_REALSERVERS:-${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/realservers}")
 memory_gb=7
-temporary_gb=4
+temporary_gb=7
 store_gb=2
 
 print_requirements() {
