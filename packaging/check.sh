@@ -1,18 +1,18 @@
 #!/bin/sh
-# What takes longer than packaging/test.sh, which has run before in this folder. Needs Debian 12.
-# Usage: sh packaging/check.sh [STEP...], by default those at the end of this file; release.sh runs the others.
+# Runs the checks that take too long for packaging/test.sh. Run test.sh in this folder first. The script needs Debian 12.
+# Usage: sh packaging/check.sh [STEP...]. Without arguments it runs the steps of CI; release.sh runs the remaining steps.
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
 install_missing packaging/packages-build packaging/packages-test packaging/packages-check packaging/packages-cluster
-export DAS_REQUIRE_SERVERS=1 # they are there now
+export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
 
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
     shellcheck -x packaging/*.sh packaging/clean/* tests/realcluster/*.sh
 }
 
-# What the probes and rules say, beside what real clients do on real servers.
+# Compares the results of the connection tests and rules with the behaviour of the products' own clients on real servers.
 servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
 # Seven real servers are deployed, and then store and summarize events.
@@ -28,7 +28,7 @@ more_clusters() {
     done
 }
 
-# Those of the guide can be made anew.
+# Checks that the screenshots of the user's guide can be regenerated.
 pictures() {
     folder=$(mktemp -d)
     sh packaging/pictures.sh "$folder"
@@ -38,14 +38,14 @@ pictures() {
     rm -r "$folder"
 }
 
-# They are sound, and work in a clean Debian.
+# Builds and lints the Debian packages, and tries them in a clean Debian.
 packages() {
     sh packaging/package.sh
     sh packaging/checkpackage.sh
     sh packaging/trypackage.sh
 }
 
-# They come out the same twice.
+# Checks that a second build gives identical packages.
 reproducible() { sh packaging/samepackage.sh; }
 
 readme() {
@@ -62,13 +62,13 @@ build_with() { # PRESET TARGET
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"
 }
 
-# The model, with the address and undefined-behaviour sanitizers.
+# Runs the model's tests with the address and undefined-behaviour sanitizers.
 sanitizers() {
     build_with asan das_unit_tests
     ctest --preset asan -L unit -LE "slow|broad" -j "$(nproc)"
 }
 
-# Window, command line and probes, with the same.
+# Runs the tests of the window, the command line and the servers with the address and undefined-behaviour sanitizers.
 more_sanitizers() {
     build_with asan all
     ctest --preset asan -LE "unit|slow|broad" -j "$(nproc)"
@@ -81,7 +81,8 @@ threads() {
     ctest --preset tsan -j "$(nproc)" -L threads
 }
 
-# Linting everything takes longer than all of the rest: by hand, with packaging/tidy.sh alone.
+# Lints only the sources of the last three commits, because linting all sources takes longer than all other steps together.
+# To lint everything, run packaging/tidy.sh without arguments.
 lint() { sh packaging/tidy.sh HEAD~3; }
 
 run() {

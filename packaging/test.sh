@@ -6,7 +6,7 @@ set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
 install_missing packaging/packages-build packaging/packages-test
-export DAS_REQUIRE_SERVERS=1 # the servers are installed now, so a missing server is a failure
+export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
 
 cmake --preset release
 status=0

@@ -14,6 +14,6 @@ install_missing packaging/packages-build packaging/packages-cluster
 target=das-setup
 [ "$1" != first-hour ] || target="$target firsthour"
 cmake --preset release
-# shellcheck disable=SC2086 # a list of words
+# shellcheck disable=SC2086 # The list must be split into words.
 cmake --build --preset release --target $target
 sh tests/realcluster/run.sh build/release/app/das-setup "$@"
