@@ -33,8 +33,9 @@ void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &prep
             !unsupportedJdbcScheme(server.plan, connection).isEmpty())
             continue;
         for (const PlannedDatabase &database : plannedDatabases(server.plan))
-            context.print((preparedDatabases.created.contains(database.name) ? u"created  "_s
-                                                                             : u"there    "_s) +
+            context.print((preparedDatabases.createdDatabases.contains(database.name)
+                               ? u"created  "_s
+                               : u"there    "_s) +
                           database.name);
     }
     for (const QString &name : preparedDatabases.initialized)
