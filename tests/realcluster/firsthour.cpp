@@ -17,8 +17,8 @@ constexpr int kDeploying = 600'000; ///< ms, on a busy machine
 
 } // namespace
 
-/// From the first start to a pair of real servers, in the window alone. run.py provides the hosts,
-/// and tells in the environment what the person knows of them.
+/// Deploys a pair of real servers with the window alone, as a new user would. pair.py creates the
+/// hosts, and passes the values that the user types in environment variables.
 class FirstHour : public QObject {
     Q_OBJECT
 
