@@ -4,11 +4,12 @@
 
 namespace das {
 
-/// Returns the edits that store a password in Secure Vault's cipher-text.properties.
+/// Returns the edits that write `alias=[password]` into Secure Vault's cipher-text.properties.
 ///
-/// The password is written in square brackets. ciphertool.sh later replaces it with cipher text
-/// that depends on the node's keystore (facts: vault, secure vault), so an encrypted entry is never
-/// changed. Fails if the password is empty or contains `]`, or if planPropertiesEdit() fails.
+/// An entry that is already encrypted is left unchanged, because its cipher text depends on the
+/// node's keystore (facts: vault, secure vault).
+///
+/// Fails if the password is empty or contains `]`, or if planPropertiesEdit() fails.
 Result<QList<TextEdit>> planCipherTextEdit(const SourceText &source, const EditOp &op);
 /// Returns the password stored under the alias `op.location`, or its cipher text if it has been
 /// encrypted. Returns an empty string if the alias is missing, and never fails.

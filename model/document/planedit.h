@@ -52,9 +52,8 @@ struct EditOp {
     QString location;
     /// The new value. For EditVerb::Ensure, this is a well-formed XML fragment.
     QString value;
-    /// The XML path of the sibling after which EditVerb::Ensure and EditVerb::Uncomment insert a
-    /// missing element. If the path is empty or matches nothing, the element becomes the last
-    /// child.
+    /// The XML path of the element after which a new element is inserted. If the path is empty or
+    /// matches nothing, the new element is appended to its parent. Used by Ensure and Uncomment.
     QString insertAfter;
     /// The XML fragments of the child elements, for EditVerb::SetChildren.
     QStringList items;
@@ -89,8 +88,8 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
 /// operation or the value. The error names the file and, where possible, the line.
 Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
-/// Returns the current value at `op.location` as the product would read it, or an empty string if
-/// the entry is missing. This applies to the operations Set, Uncomment and JavaOption.
+/// Returns the value that the file currently has at `op.location`, or an empty string if the entry
+/// is missing. `op.verb` must be Set, Uncomment or JavaOption.
 ///
 /// Fails if an XML or shell location is invalid or ambiguous, or if the java command is missing.
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op);

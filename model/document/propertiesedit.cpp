@@ -71,7 +71,7 @@ private:
         return std::distance(m_text.cbegin(), end);
     }
 
-    /// Consumes the rest of the physical line and appends it to `line`, unless that is null.
+    /// Reads up to the next line break. Appends the characters to `line` if `line` is not null.
     /// Returns true if a trailing backslash continues the line.
     bool consumePhysicalLine(LogicalLine *line)
     {
@@ -159,8 +159,8 @@ Property parseProperty(const LogicalLine &line)
     property.value = unescapedPropertyText(text.sliced(valueBegin));
     property.separator = text.sliced(keyEnd, valueBegin - keyEnd).toString();
     property.begin = line.offsets.first();
-    const qsizetype lastCharacterEnd = line.offsets.last() + 1;
-    property.valueSpan = {valueBegin < text.size() ? line.offsets[valueBegin] : lastCharacterEnd,
+    const qsizetype lineEndOffset = line.offsets.last() + 1;
+    property.valueSpan = {valueBegin < text.size() ? line.offsets[valueBegin] : lineEndOffset,
                           line.end};
     return property;
 }
@@ -252,10 +252,10 @@ Result<QList<TextEdit>> planExistingKeyEdit(const SourceText &source,
                                  escapedValue(op.value, separator)}};
 }
 
-/// Returns the commented-out assignments to `key`, such as "#key=value". A comment with whitespace
-/// in the value is treated as prose and ignored.
+/// Returns the commented-out assignments to `key`, such as "#key=value". Ignores comments such as
+/// "#key is optional", whose value would contain whitespace.
 ///
-/// In each result, the range from `begin` to `valueSpan.end` covers the whole comment line.
+/// Each result spans its whole comment line, from `begin` to `valueSpan.end`.
 QList<Property> commentedOutProperties(QStringView text, const QString &key)
 {
     QList<Property> commentedProperties;

@@ -23,18 +23,18 @@ const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s,
 /// the regular expressions.
 bool mayHoldSecret(QStringView text)
 {
-    constexpr auto packThreeLetters = [](std::string_view letters) {
+    constexpr auto threeLettersAsInteger = [](std::string_view letters) {
         return quint32(letters[0] << 16 | letters[1] << 8 | letters[2]);
     };
     quint32 lastThreeCharacters = 0; // The last three characters, in lower case.
     for (const QChar c : text) {
         lastThreeCharacters = (lastThreeCharacters << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (lastThreeCharacters == packThreeLetters("pas") ||
-            lastThreeCharacters == packThreeLetters("pwd") ||
-            lastThreeCharacters == packThreeLetters("sec") ||
-            lastThreeCharacters == packThreeLetters("tok") ||
-            lastThreeCharacters == packThreeLetters("key") ||
-            lastThreeCharacters == packThreeLetters("cre"))
+        if (lastThreeCharacters == threeLettersAsInteger("pas") ||
+            lastThreeCharacters == threeLettersAsInteger("pwd") ||
+            lastThreeCharacters == threeLettersAsInteger("sec") ||
+            lastThreeCharacters == threeLettersAsInteger("tok") ||
+            lastThreeCharacters == threeLettersAsInteger("key") ||
+            lastThreeCharacters == threeLettersAsInteger("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
@@ -42,12 +42,12 @@ bool mayHoldSecret(QStringView text)
 
 /// Returns one regular expression for each syntax in which a secret can be written. The capture
 /// group "value" is the secret.
-QStringList secretPatternTexts()
+QStringList secretRegexStrings()
 {
     const QString secretNameGroup = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
     const QString elementTextPattern = uR"((?=\s*[^\s<])[^<]+)"_s;
     const QString quotedValuePattern = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
-    // Matches a start tag such as <Property name="password"> up to the end of the element name.
+    // Matches the "<Property" in a start tag such as <Property name="password">.
     const QString namedPropertyTagPattern =
         uR"(<[\w:.-]+(?=\s[^<>]*(?:name|key|id)\s*=\s*["'](?<name>[^"'<>]*)"_s +
         kSecretNamePattern + uR"()["']))"_s;
@@ -89,7 +89,7 @@ const QList<QRegularExpression> &secretPatterns()
 {
     static const QList<QRegularExpression> patterns = [] {
         QList<QRegularExpression> compiledPatterns;
-        for (const QString &patternText : secretPatternTexts())
+        for (const QString &patternText : secretRegexStrings())
             compiledPatterns.append(QRegularExpression(
                 patternText, QRegularExpression::CaseInsensitiveOption |
                                  QRegularExpression::MultilineOption |
@@ -124,8 +124,8 @@ QString withPasswordsMasked(const QString &text)
 
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 {
-    // Start masking at the XML tag before the range. The range may begin inside a multi-line
-    // password, and only the start tag identifies that text as a password.
+    // Search backwards for the previous XML tag. If `begin` is in the middle of a multi-line
+    // password, that tag is needed to recognize the text as a password.
     qsizetype tagOffset = begin;
     do
         tagOffset = tagOffset > 0 ? text.lastIndexOf(u'<', tagOffset - 1) : -1;
@@ -133,12 +133,12 @@ QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
     const qsizetype maskingStartOffset = tagOffset < 0 ? begin : tagOffset;
     const QString maskedText =
         withPasswordsMasked(text.sliced(maskingStartOffset, end - maskingStartOffset).toString());
-    qsizetype rangeBeginInMaskedText = 0;
+    qsizetype resultStartOffset = 0;
     for (auto lineBreakCount =
              text.sliced(maskingStartOffset, begin - maskingStartOffset).count(u'\n');
          lineBreakCount > 0; --lineBreakCount)
-        rangeBeginInMaskedText = maskedText.indexOf(u'\n', rangeBeginInMaskedText) + 1;
-    return maskedText.sliced(rangeBeginInMaskedText);
+        resultStartOffset = maskedText.indexOf(u'\n', resultStartOffset) + 1;
+    return maskedText.sliced(resultStartOffset);
 }
 
 bool isSecretName(const QString &name)

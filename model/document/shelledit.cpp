@@ -22,8 +22,8 @@ constexpr auto kMainClass = "org.wso2.carbon.bootstrap.Bootstrap"_L1;
 struct ShellSetting {
     TextSpan valueSpan;
     ShellWord value;
-    /// True if `valueSpan` covers the whole shell word, as in the quoted "-Dname=value". A
-    /// replacement must then include the option's name.
+    /// True if `valueSpan` covers all of "-Dname=value" instead of only the value. This happens if
+    /// the whole option is quoted.
     bool spanIncludesOptionName = false;
 };
 
@@ -204,11 +204,11 @@ TextEdit insertOptionEdit(const SourceText &source, const JavaCommand &command,
             (indentation.isEmpty() ? u"    "_s : indentation.toString()) + option + u" \\\n"_s};
 }
 
-/// Finds the heap size after `option` (-Xmx or -Xms) in the start script, such as "1024m" in
-/// "-Xmx1024m". Returns nullopt if the option is missing or only a shell could determine its value.
+/// Returns the position of the heap size in the start script, such as "1024m" in "-Xmx1024m".
+/// `option` is "-Xmx" or "-Xms". Returns nullopt if the size is missing, ambiguous or not a number.
 ///
-/// The option may be in the java command or in a variable that the command uses. The last
-/// occurrence counts (facts: launcher, heap size).
+/// Searches the java command and the variables that it uses. If the command repeats the option,
+/// Java uses the last one (facts: launcher, heap size).
 std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCommand &command,
                                          const QString &option)
 {
@@ -259,7 +259,8 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
     if (heapSizeInMegabytes(op.value) == 0)
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
     const std::optional<TextSpan> initialHeapSpan = findHeapSizeSpan(source, *command, u"-Xms"_s);
-    // Java does not start if -Xmx is below -Xms, so the value of -Xms must be known.
+    // Fail if -Xms is present but not a plain number. The new -Xmx could then be smaller than -Xms,
+    // and Java would not start.
     for (const ShellWord &word : initialHeapSpan ? QList<ShellWord>() : command->options) {
         if (source.text().sliced(word.span.begin).startsWith(u"-Xms"))
             return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),
@@ -312,7 +313,7 @@ Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp 
     return QList<TextEdit>{{existingSetting.valueSpan, quotedForShell(op.value)}};
 }
 
-Result<QList<TextEdit>> planShellEditWithoutCheck(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> computeUnverifiedEdits(const SourceText &source, const EditOp &op)
 {
     switch (op.verb) {
     case EditVerb::Set:
@@ -327,16 +328,15 @@ Result<QList<TextEdit>> planShellEditWithoutCheck(const SourceText &source, cons
     return fail(Text::tr("a shell script supports only variables and Java options"), source.file());
 }
 
-/// Applies `edits` to a copy of the script, and returns them if the copy has the requested value.
-/// Fails otherwise. An edit can go wrong if a quoted string spans several lines, because the script
-/// is parsed line by line.
+/// Returns `edits` if applying them really gives the script the requested value, and fails
+/// otherwise. This check is needed because the line-based parser can misread multi-line strings.
 Result<QList<TextEdit>> verifyEdits(const SourceText &source, const EditOp &op,
                                     const QList<TextEdit> &edits)
 {
     const Result<SourceText> editedScript = source.withEdits(edits);
     if (!editedScript)
         return tl::unexpected(editedScript.error());
-    const Result<QList<TextEdit>> remainingEdits = planShellEditWithoutCheck(*editedScript, op);
+    const Result<QList<TextEdit>> remainingEdits = computeUnverifiedEdits(*editedScript, op);
     if (remainingEdits && remainingEdits->isEmpty())
         return edits;
     return fail(Text::tr("the quotes around %1 do not match").arg(op.location), source.file(),
@@ -355,7 +355,7 @@ Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op
     if (op.value.contains(u'\n') || op.value.contains(u'\r') || op.value.contains(QChar()))
         return fail(Text::tr("the new value of %1 contains a line break").arg(op.location),
                     source.file());
-    const Result<QList<TextEdit>> edits = planShellEditWithoutCheck(source, op);
+    const Result<QList<TextEdit>> edits = computeUnverifiedEdits(source, op);
     return edits && !edits->isEmpty() ? verifyEdits(source, op, *edits) : edits;
 }
 

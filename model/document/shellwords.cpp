@@ -95,8 +95,8 @@ private:
         m_position = std::min(m_position + 2, m_text.size());
     }
 
-    /// Copies a command substitution or `${...}` into the word without evaluating it. For a plain
-    /// `$name`, only the dollar sign is consumed here.
+    /// Appends `$(...)`, `${...}` or a command in backticks to `word` without evaluating it. For
+    /// `$name`, appends only the dollar sign; the caller reads the name as ordinary text.
     bool consumeShellExpansion(ShellWord &word)
     {
         const qsizetype begin = m_position;

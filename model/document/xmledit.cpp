@@ -64,8 +64,8 @@ Result<QList<TextEdit>> setValueAtPath(const XmlFile &file, const XmlPath &path,
                                     : setAttribute(file, *element, path.attribute, op.value);
 }
 
-/// Returns the ID of the element at `op.insertAfter`, or -1 if that path is empty or matches
-/// nothing. Fails if the path is invalid, is ambiguous or does not name a child of `parent`.
+/// Returns the ID of the element after which a new element is inserted, or -1 if `op.insertAfter`
+/// is empty or matches nothing. Fails if that path is invalid, ambiguous or not under `parent`.
 Result<int> findPrecedingSibling(const XmlFile &file, int parent, const EditOp &op)
 {
     if (op.insertAfter.isEmpty())
@@ -108,8 +108,8 @@ Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath 
     return QList<TextEdit>{*edit};
 }
 
-/// Parses a commented-out element. Accepts `<!--Name>v</Name-->`, `<!-- <Name>v</Name> -->` and
-/// mixtures of both forms, and fails for any other comment.
+/// Parses the XML element inside a comment, such as `<!-- <Port>80</Port> -->` or
+/// `<!--Port>80</Port-->`. Fails if the comment contains anything else.
 Result<XmlFile> parseCommentedOutElement(const XmlFile &file, TextSpan comment)
 {
     QString content =
@@ -128,9 +128,9 @@ QString indentedByOneLevel(const QString &lines)
     return indentStep + QString(lines).replace(u'\n', u'\n' + indentStep);
 }
 
-/// Returns the markup of a new element that matches one step of an XML path, such as `b[@n='v']`.
-/// `content` is either escaped text, or child markup that is placed on separate lines.
-QString markupForStep(const XmlStep &step, const QString &content)
+/// Returns the XML for a new element that matches `step`. For example, the step `user[@id='1']`
+/// with the content "Ann" gives `<user id="1">Ann</user>`. `content` must already be escaped.
+QString xmlForPathStep(const XmlStep &step, const QString &content)
 {
     QString tag = step.name;
     QStringList lines;
@@ -162,7 +162,7 @@ Result<QList<TextEdit>> insertMissingPathElements(const XmlFile &file, const Xml
     if (!parent)
         return tl::unexpected(parent.error());
     for (qsizetype i = path.steps.size() - 1; i >= existingStepCount; --i)
-        content = markupForStep(path.steps[i], content);
+        content = xmlForPathStep(path.steps[i], content);
     const Result<XmlFile> fragment = parseFragment(content, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
@@ -227,7 +227,7 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
     }
     const Result<XmlFile> uncommentedFragment =
         commentedElements.isEmpty()
-            ? parseFragment(markupForStep(path.steps.last(), {}), file.source.file())
+            ? parseFragment(xmlForPathStep(path.steps.last(), {}), file.source.file())
             : Result<XmlFile>(commentedElements.first().fragment);
     if (!uncommentedFragment)
         return tl::unexpected(uncommentedFragment.error());
@@ -292,9 +292,9 @@ Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
     static const QRegularExpression encodingDeclaration(
         u"^\\s*<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([^\"']*)[\"']"_s);
     const auto bomEncoding = QStringConverter::encodingForData(bytes);
-    const QString fileStart = QString::fromLatin1(bytes.left(1000));
+    const QString leadingText = QString::fromLatin1(bytes.left(1000));
     const QRegularExpressionMatch match =
-        encodingDeclaration.match(bomEncoding ? fileStart.sliced(0, 0) : fileStart);
+        encodingDeclaration.match(bomEncoding ? leadingText.sliced(0, 0) : leadingText);
     QByteArray encoding = "UTF-8"_ba;
     if (bomEncoding)
         encoding = QStringConverter::nameForEncoding(*bomEncoding);

@@ -35,9 +35,9 @@ Result<> checkXmlCharacters(const SourceText &targetFile, QStringView value)
     return {};
 }
 
-/// Returns true if `markup` can be written to the file `targetFile`. Characters that the file's
-/// encoding lacks must be in element text or attribute values, where references such as `&#233;`
-/// are allowed.
+/// Returns false if a name, comment, CDATA section or processing instruction in `markup` contains
+/// a character that the file's encoding cannot represent. XML does not recognize character
+/// references such as `&#233;` in those places.
 bool canUseCharacterReferences(const SourceText &targetFile, const QString &markup)
 {
     static const QRegularExpression markupPattern(

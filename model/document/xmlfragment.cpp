@@ -80,9 +80,8 @@ Indentation childIndentation(const XmlFile &file, int parent, int previousSiblin
     return {lineIndentation(file, parent) + indentStep, indentStep};
 }
 
-/// Returns the number of whitespace characters by which `element` is indented in its fragment. The
-/// line of the end tag is measured if that tag starts the line, and otherwise that of the start
-/// tag.
+/// Returns the indentation of `element` in characters. Measures the end tag if it starts a line,
+/// and otherwise the line of the start tag.
 qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 {
     const QStringView text = fragment.source.text();
@@ -96,8 +95,8 @@ qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // Only the last element that begins before the offset can have a value that contains the
-    // offset.
+    // Elements are sorted by position, so only the last one that starts before `offset` needs to
+    // be checked.
     auto followingElement = std::upper_bound(elements.cbegin(), elements.cend(), offset,
                                              [](qsizetype position, const XmlElement &candidate) {
                                                  return position < candidate.startTag.begin;
@@ -113,7 +112,8 @@ bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
            offset <= element.content().end && !element.text.trimmed().isEmpty();
 }
 
-/// Returns the offset for inserting after `sibling`, skipping comments that end the same line.
+/// Returns the offset at which to insert an element after `sibling`. A trailing comment on the
+/// same line is skipped, so that the comment stays next to `sibling`.
 qsizetype insertionOffset(const XmlFile &file, int sibling)
 {
     const QStringView text = file.source.text();
@@ -183,25 +183,25 @@ Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int prev
 /// Formats lists of similar XML elements without parsing each one. For example, after
 /// `<host>a</host>` has been parsed and indented, `<host>b</host>` is written by substituting the
 /// text.
-class ListItemTemplate {
+class RepeatedElementFormatter {
 public:
-    ListItemTemplate() = default;
-    ListItemTemplate(const XmlFile &item, const XmlFile &markup)
-        : m_unformattedSegments(splitAtLeafTexts(item)),
-          m_formattedSegments(splitAtLeafTexts(markup))
+    RepeatedElementFormatter() = default;
+    RepeatedElementFormatter(const XmlFile &item, const XmlFile &markup)
+        : m_inputMarkupPieces(splitAtTextValues(item)),
+          m_indentedMarkupPieces(splitAtTextValues(markup))
     {
     }
 
-    /// Appends the markup for `item` to `insertedMarkup`. Returns false if the item does not fit
-    /// the pattern.
+    /// Appends the indented XML of `item` to `insertedMarkup`. Returns false and appends nothing if
+    /// `item` has other tags than the template, or contains text that needs escaping.
     bool addMarkup(QString &insertedMarkup, QStringView item) const
     {
         const qsizetype originalSize = insertedMarkup.size();
         for (qsizetype i = 0;
-             i < m_unformattedSegments.size() && item.startsWith(m_unformattedSegments[i]); ++i) {
-            insertedMarkup += m_formattedSegments[i];
-            item = item.sliced(m_unformattedSegments[i].size());
-            if (i + 1 == m_unformattedSegments.size() && item.isEmpty())
+             i < m_inputMarkupPieces.size() && item.startsWith(m_inputMarkupPieces[i]); ++i) {
+            insertedMarkup += m_indentedMarkupPieces[i];
+            item = item.sliced(m_inputMarkupPieces[i].size());
+            if (i + 1 == m_inputMarkupPieces.size() && item.isEmpty())
                 return true;
             const QStringView leafText = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
             if (!isPlainText(leafText))
@@ -222,27 +222,27 @@ private:
         });
     }
 
-    /// Returns the markup around the plain text values in `fragment`. For example, `<a>x</a>` gives
-    /// `<a>` and `</a>`.
-    static QStringList splitAtLeafTexts(const XmlFile &fragment)
+    /// Splits `fragment` at its text values and returns the pieces of markup between them. For
+    /// example, `<a>x</a>` gives the list {"<a>", "</a>"}.
+    static QStringList splitAtTextValues(const XmlFile &fragment)
     {
         const QStringView text = fragment.source.text();
         QStringList markupSegments;
-        qsizetype previousLeafTextEnd = 0;
+        qsizetype previousValueEnd = 0;
         for (const XmlElement &element : fragment.index.elements()) {
             const auto [begin, end] = element.content();
             if (!element.children.isEmpty() || !isPlainText(text.sliced(begin, end - begin)))
                 continue;
             markupSegments.append(
-                text.sliced(previousLeafTextEnd, begin - previousLeafTextEnd).toString());
-            previousLeafTextEnd = end;
+                text.sliced(previousValueEnd, begin - previousValueEnd).toString());
+            previousValueEnd = end;
         }
-        markupSegments.append(text.sliced(previousLeafTextEnd).toString());
+        markupSegments.append(text.sliced(previousValueEnd).toString());
         return markupSegments;
     }
 
-    QStringList m_unformattedSegments;
-    QStringList m_formattedSegments;
+    QStringList m_inputMarkupPieces;
+    QStringList m_indentedMarkupPieces;
 };
 
 } // namespace
@@ -314,12 +314,12 @@ Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSib
 Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
                              const QStringList &items)
 {
-    ListItemTemplate itemTemplate;
+    RepeatedElementFormatter itemFormatter;
     return insertOnSeparateLines(
         file, parent, previousSibling, items,
         [&](QString &insertedMarkup, const QString &item,
             const Indentation &indentation) -> Result<> {
-            if (itemTemplate.addMarkup(insertedMarkup, item))
+            if (itemFormatter.addMarkup(insertedMarkup, item))
                 return {};
             const Result<XmlFile> fragment = parseFragment(item, file.source.file());
             if (!fragment)
@@ -328,7 +328,7 @@ Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSiblin
             const Result<XmlFile> parsedMarkup = markup.and_then(
                 [&](const QString &text) { return parseFragment(text, file.source.file()); });
             if (parsedMarkup)
-                itemTemplate = ListItemTemplate(*fragment, *parsedMarkup);
+                itemFormatter = RepeatedElementFormatter(*fragment, *parsedMarkup);
             return markup.map([&](const QString &text) { insertedMarkup += text; });
         });
 }

@@ -132,8 +132,8 @@ private:
             break;
         }
         case QXmlStreamReader::ProcessingInstruction:
-            // The first "<?" after the previous markup starts this processing instruction, because
-            // the plain text in between cannot contain `<`.
+            // Find the start of the processing instruction by searching forwards for "<?". This is
+            // safe, because XML text content cannot contain `<`.
             addCommentOrInstruction(m_text.indexOf("<?"_L1, m_lastMarkupEnd), false);
             break;
         case QXmlStreamReader::DTD:
@@ -248,18 +248,18 @@ std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &editedText)
         hasCommentsOrInstructions)
         return std::nullopt;
     const qsizetype lengthChange = m_pendingEdit->replacement.size() - (end - begin);
-    const Result<XmlIndex> reparsedElement =
+    const Result<XmlIndex> editedElementIndex =
         XmlIndexBuilder(editedText,
                         editedText.text().sliced(span.begin, span.end - span.begin + lengthChange))
             .parse();
-    if (!reparsedElement || reparsedElement->m_elements.size() != 1 ||
-        !reparsedElement->m_commentsAndInstructions.isEmpty())
+    if (!editedElementIndex || editedElementIndex->m_elements.size() != 1 ||
+        !editedElementIndex->m_commentsAndInstructions.isEmpty())
         return std::nullopt;
 
     XmlIndex updatedIndex = *this;
     updatedIndex.m_pendingEdit.reset();
     XmlElement &newElement = updatedIndex.m_elements[editedElementId];
-    newElement = reparsedElement->m_elements.first();
+    newElement = editedElementIndex->m_elements.first();
     newElement.parent = oldElement.parent;
     shiftOffsets(newElement, span.begin);
     for (int ancestor = oldElement.parent; ancestor >= 0; ancestor = m_elements[ancestor].parent)

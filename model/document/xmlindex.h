@@ -73,16 +73,15 @@ public:
     QList<int> find(const XmlPath &path, int contextElementId = -1) const;
     /// Returns true if the element has the name of `step` and fulfils all its predicates.
     bool matchesStep(int id, const XmlStep &step) const;
-    /// Returns a copy that records `edit` as pending, so that build() can update the index without
-    /// parsing the whole file. Returns nullptr if another edit is already pending.
+    /// Returns a copy of this index that remembers `edit`, so that the next build() reparses only
+    /// the edited element. Returns nullptr if this index already remembers an edit.
     std::shared_ptr<const XmlIndex> withPendingEdit(const TextEdit &edit) const;
 
 private:
     friend class XmlIndexBuilder;
 
-    /// Updates the index after a small edit by parsing only the edited element and shifting all
-    /// later offsets. Returns nullopt unless the edit lies within one element that has no children
-    /// or comments.
+    /// Returns the index of `editedText` by reparsing only the edited element. Returns nullopt if
+    /// the edit spans several elements, or if the element has children or comments.
     std::optional<XmlIndex> applyPendingEdit(const SourceText &editedText) const;
 
     QList<XmlElement> m_elements; ///< All elements in document order, starting with the root.

@@ -12,8 +12,8 @@ namespace das {
 
 namespace {
 
-/// Distinguishes an element from siblings of the same name: by its attribute `name`, `id` or `key`,
-/// or otherwise by the text of its child element `name`.
+/// The key that identifies an XML element among siblings with the same tag. It is the `name`, `id`
+/// or `key` attribute, or else the text of a `<name>` child element.
 struct ElementIdentity {
     QString attribute;
     QString child;
@@ -52,9 +52,9 @@ public:
         for (const int child : file.index.element(parent).children)
             m_existingChildIdsByName[file.index.element(child).name].append(child);
         for (const int child : desiredChildren())
-            m_unpairedChildIdsByName[desiredElement.fragment.index.element(child).name].append(
+            m_desiredChildIdsByName[desiredElement.fragment.index.element(child).name].append(
                 child);
-        for (auto it = m_unpairedChildIdsByName.begin(); it != m_unpairedChildIdsByName.end(); ++it)
+        for (auto it = m_desiredChildIdsByName.begin(); it != m_desiredChildIdsByName.end(); ++it)
             pairChildrenWithSameName(it.value(), m_existingChildIdsByName[it.key()]);
     }
 
@@ -69,11 +69,10 @@ public:
     }
 
 private:
-    /// Matches the fragment's child elements to the file's child elements of the same name.
+    /// Decides which existing XML element each desired element updates. All have the same tag.
     ///
-    /// If each side has only one such child, the two are matched unless their `name`, `id` or `key`
-    /// attributes differ. Otherwise, children that are already up to date are matched first, and
-    /// the rest are matched by identityOf().
+    /// Elements that need no change are paired first, and the rest are paired by a key such as the
+    /// `name` attribute. If both lists have just one element, only the key attributes must agree.
     void pairChildrenWithSameName(QList<int> &desiredChildIds, QList<int> &existingChildIds)
     {
         const auto desiredChildIdentity = [this](int child) {
@@ -120,11 +119,12 @@ private:
     const XmlFile &m_file;
     const FragmentElement &m_desiredElement;
     QHash<QString, QList<int>> m_existingChildIdsByName;
-    QHash<QString, QList<int>> m_unpairedChildIdsByName;
+    QHash<QString, QList<int>> m_desiredChildIdsByName;
     QHash<int, int> m_existingIdByDesiredId;
 };
 
-/// Accumulates text edits. If any added result is an error, result() returns the last such error.
+/// Collects the text edits of several operations. If any operation failed, result() returns the
+/// last error instead of the edits.
 class EditCollector {
 public:
     void addEditsOrError(Result<QList<TextEdit>> edits)
@@ -194,21 +194,22 @@ Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
                                          const FragmentElement &desiredElement)
 {
     const XmlElement &existingElement = file.index.element(element);
-    const XmlElement &desiredXml = desiredElement.fragment.index.element(desiredElement.element);
+    const XmlElement &desiredXmlElement =
+        desiredElement.fragment.index.element(desiredElement.element);
     const bool existingHasOnlyText =
         existingElement.children.isEmpty() && !existingElement.text.trimmed().isEmpty();
     const bool desiredHasOnlyText =
-        desiredXml.children.isEmpty() && !desiredXml.text.trimmed().isEmpty();
-    if (existingElement.name != desiredXml.name ||
-        (existingHasOnlyText && !desiredXml.children.isEmpty()) ||
+        desiredXmlElement.children.isEmpty() && !desiredXmlElement.text.trimmed().isEmpty();
+    if (existingElement.name != desiredXmlElement.name ||
+        (existingHasOnlyText && !desiredXmlElement.children.isEmpty()) ||
         (desiredHasOnlyText && !existingElement.children.isEmpty()))
         return replaceElement(file, element, desiredElement);
     EditCollector edits;
-    for (const XmlAttribute &attribute : desiredXml.attributes)
+    for (const XmlAttribute &attribute : desiredXmlElement.attributes)
         edits.addEditsOrError(setAttribute(file, element, attribute.name, attribute.value));
     if (existingHasOnlyText || desiredHasOnlyText)
-        edits.addEditsOrError(setElementText(file, element, desiredXml.text, file.source));
-    else if (!desiredXml.children.isEmpty())
+        edits.addEditsOrError(setElementText(file, element, desiredXmlElement.text, file.source));
+    else if (!desiredXmlElement.children.isEmpty())
         edits.addEditsOrError(mergeChildElements(file, element, desiredElement));
     return edits.result();
 }

@@ -27,7 +27,7 @@ QList<TextSpan> textSpans(const XmlFile &file, int element)
 
 /// Chooses where to write an element's new value if comments split its text into several `spans`.
 /// Returns the index of the first non-blank span, or of the last span if all are blank.
-qsizetype valueSpanIndex(QStringView text, const QList<TextSpan> &spans)
+qsizetype chooseSpanForValue(QStringView text, const QList<TextSpan> &spans)
 {
     for (qsizetype i = 0; i < spans.size(); ++i) {
         const auto [begin, end] = spans[i];
@@ -61,9 +61,9 @@ Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const Q
     }
     QList<TextEdit> edits;
     const QList<TextSpan> spans = textSpans(file, element);
-    const qsizetype valueIndex = valueSpanIndex(file.source.text(), spans);
+    const qsizetype targetSpanIndex = chooseSpanForValue(file.source.text(), spans);
     for (qsizetype i = 0; i < spans.size(); ++i) {
-        if (i == valueIndex)
+        if (i == targetSpanIndex)
             edits.append({spans[i], *escapedText});
         else if (spans[i].begin < spans[i].end)
             edits.append({spans[i], {}});
