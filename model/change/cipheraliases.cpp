@@ -28,8 +28,7 @@ const QString kUserStorePropertyXPath = u"//UserManager/Realm/UserStoreManager/P
 struct CipherAlias {
     QString name;
     int line = 0;
-    /// The path of the XML file, relative to the folder that contains the DAS server's
-    /// "repository".
+    /// The relative path of the XML file, such as "repository/conf/carbon.xml".
     QString file;
     QString xpath;
     QString attribute; ///< The attribute that holds the password, or empty for element text.
@@ -164,8 +163,8 @@ bool isSimpleXPath(const QString &xpath)
     return xpath.lastIndexOf("//"_L1) == 0 && !xpath.contains("::"_L1) && !xpath.contains(".."_L1);
 }
 
-/// Returns the nodes that match `xpath`, or none if it is invalid. Like ciphertool.sh, this
-/// compares names literally, including namespace prefixes (facts: vault, ciphertool.sh).
+/// Returns the XML nodes that match `xpath`, or an empty set if the XPath is invalid. Namespace
+/// prefixes are compared as plain text, as ciphertool.sh does (facts: vault, ciphertool.sh).
 pugi::xpath_node_set selectNodes(const pugi::xml_document &document, const QString &xpath)
 {
     try {
@@ -205,9 +204,11 @@ QStringList replacePasswordsWithPlaceholder(const pugi::xpath_node_set &matches,
     return passwords;
 }
 
-/// Takes the plain password that a Secure Vault alias points to out of its XML document, and
-/// returns it as a list of at most one element. Fails if the XPath is not supported, or if
-/// ciphertool.sh would abort on the alias or lose a password.
+/// Replaces the password that `alias` points to with a placeholder, and returns the old password.
+/// The list is empty if the password is already in Secure Vault.
+///
+/// Fails if the XML file is missing or unreadable, or if the alias's XPath is unsupported, matches
+/// nothing or matches different passwords.
 Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString &cipherToolPath,
                                          XmlDocumentCache &documents)
 {
@@ -343,7 +344,7 @@ void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pac
                 .arg(unencryptedSecretLabels.join(u", "_s)));
 }
 
-/// Applies additional edits to a properties file and merges the result into `changes`.
+/// Applies `editOps` to a properties file and stores the file's new contents in `changes`.
 Result<> addPropertyEdits(DocumentKind kind, const QString &path,
                           const PropertiesFile &propertiesFile, const QList<EditOp> &editOps,
                           const PackSource &pack, NodeChanges &changes)
@@ -391,10 +392,10 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
                                         editOps, pack, changes);
             });
     };
-    if (const Result<> aliasResult =
+    if (const Result<> addAliasesResult =
             readPropertiesFile(pack, changes, cipherToolPath).and_then(addUserStoreAliases);
-        !aliasResult)
-        return aliasResult;
+        !addAliasesResult)
+        return addAliasesResult;
     const Result<PropertiesFile> cipherToolFile = readPropertiesFile(pack, changes, cipherToolPath);
     if (!cipherToolFile)
         return tl::unexpected(cipherToolFile.error());

@@ -7,12 +7,12 @@
 
 namespace das {
 
-/// Extends `changes` so that cipher-text.properties contains the password of every Secure Vault
-/// alias in cipher-tool.properties, and adds a note about the secrets that remain plain text.
+/// Adds the edits to `changes` that copy the passwords into Secure Vault's cipher-text.properties,
+/// where WSO2's ciphertool.sh later encrypts them. Also notes which secrets remain plain text.
 ///
-/// Fails with file and line if ciphertool.sh would go wrong on the node. The tool aborts without
-/// rolling back if an XPath matches nothing, and uses the alias itself as the password if none is
-/// stored (facts: vault, ciphertool.sh).
+/// Fails if an alias has no password or points to no XML element. These cases are checked here
+/// because ciphertool.sh would encrypt a wrong password or abort halfway
+/// (facts: vault, ciphertool.sh).
 Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pack,
                              NodeChanges &changes);
 

@@ -16,8 +16,7 @@
 
 namespace das {
 
-/// All edits to one configuration file, collected from every edit rule of the product profile that
-/// names the file.
+/// A configuration file and all edit operations to apply to it.
 struct FileEdits {
     QString path;
     DocumentKind kind = DocumentKind::Xml;
@@ -54,9 +53,9 @@ bool writesRoleFlags(const FileEdits &file, const QStringList &roleFlags)
 }
 
 /// Returns the note for the user about an optional file that is missing from the product pack.
-QString missingFileNote(const FileEdits &file, bool isCoveredByStartCommand)
+QString missingFileNote(const FileEdits &file, bool startCommandReplacesFile)
 {
-    if (isCoveredByStartCommand)
+    if (startCommandReplacesFile)
         return Text::tr("%1 is missing from the product pack; the start command replaces it")
             .arg(file.path);
     QStringList settingAssignments;
@@ -82,27 +81,26 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
 {
     QList<FileChange> files;
     for (const CopyTemplate &copyRule : profile.copies) {
-        for (const TextMap &jarVariables : templateVariables.lists.value(copyRule.forEach)) {
-            const QString path =
-                copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
-            const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
+        for (const TextMap &jarInfo : templateVariables.lists.value(copyRule.forEach)) {
+            const QString path = copyRule.destinationFolder + u'/' + jarInfo[u"item.fileName"_s];
+            const Result<QByteArray> bytes = readRegularFile(jarInfo[u"item.path"_s]);
             if (!bytes)
-                return failAt(jarVariables[u"item.where"_s], bytes.error());
+                return failAt(jarInfo[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
             if (!jarOnNode)
                 return tl::unexpected(jarOnNode.error());
             const bool isNew = !jarOnNode->has_value();
             const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
-            // A snapshot of a node's configuration lists jars without their contents. A listed jar
-            // with the same name is therefore assumed to be identical and is not copied.
+            // A snapshot (a saved copy of a node's configuration) contains only the names of jars.
+            // If the contents cannot be compared, skip a jar whose name already exists.
             if (isNew ? pack.fileNames(copyRule.destinationFolder)
-                            .contains(jarVariables[u"item.fileName"_s])
+                            .contains(jarInfo[u"item.fileName"_s])
                       : existingJarBytes == *bytes)
                 continue;
             const Change change{copyRule.id,
                                 0,
                                 {},
-                                jarVariables[u"item.fileName"_s],
+                                jarInfo[u"item.fileName"_s],
                                 translateProfileText(copyRule.reason),
                                 false};
             files.append({path, existingJarBytes, *bytes, 0644, isNew, true, {change}});
@@ -128,9 +126,8 @@ Result<> checkPasswordCharacters(const QString &password, const QString &key)
     return {};
 }
 
-/// Fails if the user must enter a database password but has not. The node's existing password is
-/// reused only if the database user and server stay the same. A password inside a JDBC URL is
-/// reused only if the URL stays the same.
+/// Fails if the plan changes a database's user or server, but no password was entered for it.
+/// Any change of a JDBC URL that contains a password also requires a new password.
 Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames &installedSettings)
 {
     for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
@@ -151,8 +148,8 @@ Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames 
     return {};
 }
 
-/// Fails if the node uses one datasource for two databases of the plan (such as users and
-/// registry), but the plan gives those databases different URLs, users or passwords.
+/// Fails if two databases share one datasource on the node, but have different URLs, users or
+/// passwords in the plan. A datasource can hold only one of each.
 Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
                                      const HomeNames &installedSettings)
 {
@@ -160,22 +157,22 @@ Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
     for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
         if (!templateVariables.satisfies(databaseKey + u".isPlanned"_s))
             continue;
-        const QString conflictingDatabaseKey =
+        const QString otherDatabaseKey =
             databaseKeyByDatasource.value(datasource.name, databaseKey);
         databaseKeyByDatasource.insert(datasource.name, databaseKey);
-        QStringList variableSuffixes{u".url"_s, u".user"_s};
+        QStringList comparedFieldSuffixes{u".url"_s, u".user"_s};
         if (templateVariables.satisfies(
-                u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, conflictingDatabaseKey)))
-            variableSuffixes.append(u".plainPassword"_s);
-        for (const QString &suffix : std::as_const(variableSuffixes)) {
+                u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, otherDatabaseKey)))
+            comparedFieldSuffixes.append(u".plainPassword"_s);
+        for (const QString &suffix : std::as_const(comparedFieldSuffixes)) {
             if (templateVariables.texts.value(databaseKey + suffix) !=
-                templateVariables.texts.value(conflictingDatabaseKey + suffix))
+                templateVariables.texts.value(otherDatabaseKey + suffix))
                 return failAt(
                     u"databases/%1/name"_s.arg(databaseKey),
                     {Text::tr(
                          "%1 and %2 share the datasource %3; give both the same database and user")
-                         .arg(u"databases/"_s + conflictingDatabaseKey,
-                              u"databases/"_s + databaseKey, datasource.name)});
+                         .arg(u"databases/"_s + otherDatabaseKey, u"databases/"_s + databaseKey,
+                              datasource.name)});
         }
     }
     return {};
@@ -203,12 +200,13 @@ QString missingPasswordName(const Facts &templateVariables, const HomeNames &ins
                : QString();
 }
 
-/// Sets NodeChanges::refusalReason if a changed file needs a password that the node cannot supply.
+/// Sets `changes.refusalReason` if a changed file contains a new password placeholder.
 ///
-/// A snapshot (a saved copy of a node's configuration) contains placeholders instead of passwords.
-/// The node can fill in a placeholder only if the old version of the same file has it too.
+/// Changes that were computed from a saved copy of a node's configuration contain placeholders
+/// instead of passwords. The node takes the real passwords from its old version of the file, so it
+/// cannot fill in a new placeholder.
 ///
-/// This function also removes the changed files from NodeChanges::unchanged.
+/// Also removes the changed files from `changes.unchanged`.
 void checkSecretPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
@@ -286,8 +284,8 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
     if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
         changes.unchanged.emplace();
     for (const FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
-        if (const Result<> changeResult = applyEditsToFile(file, roleFlags, changes); !changeResult)
-            return tl::unexpected(changeResult.error());
+        if (const Result<> applyResult = applyEditsToFile(file, roleFlags, changes); !applyResult)
+            return tl::unexpected(applyResult.error());
     }
     changes.notes += staleSettingNotes(m_profile, m_packReader, templateVariables,
                                        *m_installedSettings, changes);
@@ -333,8 +331,8 @@ Result<> PackChanges::applyEditsToFile(const FileEdits &file, const QStringList 
     const Result<EditedBytes> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        // The error must name the file in the current product pack, but the cached file may have
-        // been read from another pack with identical contents.
+        // Correct the file name in the error, because the cached editor may have been created for
+        // an identical file in another folder.
         error.file = m_packReader.describe(file.path);
         return tl::unexpected(error);
     }

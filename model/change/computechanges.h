@@ -1,10 +1,10 @@
 #pragma once
 
 /// \file
-/// Computes the files that turn a product pack or an existing installation into a node of the plan.
+/// Computes how the files of a WSO2 installation must change to configure it as a cluster node.
 ///
-/// Nothing is written here. model/apply, model/export and model/rollout deploy the resulting
-/// NodeChanges, and the `diff` command and the review page display them.
+/// This component writes no files. model/apply, model/export and model/rollout deploy the changes,
+/// and the `diff` command and the review page display them.
 #include "change/fileediting.h"
 #include "change/nodechanges.h"
 #include "pack/cachingpack.h"
@@ -28,8 +28,8 @@ public:
     PackChanges(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets);
     Q_DISABLE_COPY_MOVE(PackChanges)
 
-    /// Sets the product pack or installation whose files later changesFor() calls modify. `pack`
-    /// must outlive those calls.
+    /// Sets the zip file or installation folder from which changesFor() reads the current files.
+    /// `pack` must stay alive while changesFor() is used.
     void setPack(const PackSource &pack);
 
     /// Applies the product profile's edit rules to the configuration files of `node`, and returns
@@ -56,10 +56,10 @@ private:
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     CachingPack m_packReader;
-    /// The datasource names and other existing settings that were read from the current pack.
+    /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<HomeNames> m_installedSettings;
     std::optional<NodeFactsBuilder> m_templateVariableBuilder;
-    QMap<QString, CachedFile> m_fileCacheByPath; ///< The cached files, keyed by relative path.
+    QMap<QString, CachedFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
 };
@@ -69,9 +69,8 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack);
 
-/// Determines for each node whether its role flags (Java system properties) go into the start
-/// script, assuming that the script exists. Only `nodeId` and `flagsInLauncher` are set in the
-/// results, so no product pack is needed.
+/// Returns, for each node, whether the Java options that select its roles are written into its
+/// start script. Reads no files, and sets only `nodeId` and `flagsInLauncher` in each result.
 QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are

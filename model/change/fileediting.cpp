@@ -25,8 +25,8 @@ QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
         return op.secret ? kMaskedPassword : withPasswordsMasked(op.value);
     QStringList maskedReplacements;
     for (const TextEdit &edit : edits) {
-        // withPasswordsMasked() finds passwords by the names of XML elements. A secret value
-        // without a surrounding element is therefore masked as a whole.
+        // Mask a bare password completely, because withPasswordsMasked() recognizes a password
+        // only by the name of the XML element around it.
         const bool isXmlElement = edit.replacement.trimmed().startsWith(u'<');
         maskedReplacements.append(op.secret && !isXmlElement ? kMaskedPassword
                                                              : maskedAndTrimmed(edit.replacement));
@@ -36,7 +36,7 @@ QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
 
 /// Returns the offset of the replacement's first non-space character. This skips the line break
 /// with which an inserted block begins.
-qsizetype visibleTextOffset(const TextEdit &edit)
+qsizetype firstNonSpaceOffset(const TextEdit &edit)
 {
     const auto isSpace = [](QChar c) { return c.isSpace(); };
     const auto *const firstNonSpace = std::ranges::find_if_not(edit.replacement, isSpace);
@@ -106,9 +106,9 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
     if (!edits)
         return tl::unexpected(edits.error());
     if (edits->isEmpty()) {
-        const bool staysEncrypted =
+        const bool keepsEncryptedPassword =
             m_kind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
-        state.unchangedEncryptedCount += staysEncrypted ? 1 : 0;
+        state.unchangedEncryptedCount += keepsEncryptedPassword ? 1 : 0;
         return state;
     }
     Change change{op.id,    0, {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
@@ -122,12 +122,12 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
     state.source = std::move(*editedText);
     for (ChangeWithOffset &positionedChange : state.changes)
         positionedChange.offset = offsetAfterEdits(positionedChange.offset, *edits);
-    state.changes.append({change, visibleTextOffset(edits->first())});
+    state.changes.append({change, firstNonSpaceOffset(edits->first())});
     return state;
 }
 
-/// Fails if `op` writes a plain password to an element that has a Secure Vault alias. The server
-/// would ignore it and use the password in the vault (facts: vault, spark).
+/// Fails if `op` writes a password into an XML element that has a Secure Vault alias. The server
+/// would ignore the new password and keep using the one in the vault (facts: vault, spark).
 Result<> FileEditing::checkPasswordNotOverriddenByVault(const SourceText &source,
                                                         const EditOp &op) const
 {

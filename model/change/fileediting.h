@@ -12,20 +12,19 @@ namespace das {
 struct EditedBytes {
     QByteArray bytes;
     QList<Change> changes; ///< The edited values, sorted by line number.
-    int unchangedEncryptedCount =
-        0; ///< The number of encrypted passwords that were left unchanged.
+    /// The number of passwords that were not changed because they are already encrypted.
+    int unchangedEncryptedCount = 0;
 };
 
-/// Applies a different list of edits to the same original configuration file for each node.
-/// Intermediate results are cached, because most edits are equal for all nodes.
+/// Produces each node's version of one configuration file by editing the original file. Caches
+/// intermediate results, because most edits are the same for all nodes.
 class FileEditing {
 public:
     FileEditing(DocumentKind kind, const SourceText &originalText);
 
     /// Returns the original file with `ops` applied in order.
     ///
-    /// Leading operations that equal those of the previous call are not repeated. Fails if an edit
-    /// cannot be applied, or would write a password where a Secure Vault alias is in effect.
+    /// Fails if an edit cannot be applied, or if it sets a password that Secure Vault overrides.
     Result<EditedBytes> apply(const QList<EditOp> &ops);
 
 private:
@@ -49,7 +48,7 @@ private:
     DocumentKind m_kind;
     /// The edits that the previous call of apply() applied successfully.
     QList<EditOp> m_appliedOps;
-    /// The file before any edit, followed by the file after each edit in m_ops.
+    /// The cached versions of the file. Element i is the file after the first i edits.
     std::vector<EditState> m_stateHistory;
     std::optional<EditedBytes> m_cachedResult;
 };

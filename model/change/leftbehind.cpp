@@ -27,8 +27,8 @@ QList<DatasourceInfo> changedDatasources(const Facts &templateVariables,
 }
 
 /// Returns the datasources that the user may have to update by hand after the deployment:
-/// - datasources of the plan that are defined in a file which DAS Setup does not edit
-/// - custom datasources with the same database user and server as a datasource that changes
+/// - datasources that are defined in a file which DAS Setup does not edit
+/// - custom datasources that use the same database server and user as a changed datasource
 QList<DatasourceInfo> staleDatasources(const Facts &templateVariables,
                                        const HomeNames &installedSettings, bool isPasswordChanged)
 {
@@ -68,9 +68,8 @@ QStringList filesContaining(const QString &address, QStringList paths, const Pac
     return paths;
 }
 
-/// Returns the configuration files of user stores that mention the database host of one of
-/// `datasources`. A user store with its own JDBC URL and password is not updated with the
-/// datasources.
+/// Returns the user store configuration files that contain the database host of any of
+/// `datasources`. Such a file may have its own JDBC URL and password, which the user must update.
 QStringList userStoresUsingHostsOf(const QList<DatasourceInfo> &datasources,
                                    const ProductProfile &profile, const PackSource &pack,
                                    const NodeChanges &changes)

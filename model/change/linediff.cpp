@@ -54,12 +54,12 @@ struct FileLines {
     std::vector<QStringView> lines;
 };
 
-/// The lines of one file version (old or new) that occur in both versions. The diff algorithm
-/// receives only these lines, because all other lines are certainly added or removed.
+/// The lines of a file that also occur in the file's other version. Leaving out all other lines
+/// makes the diff faster, and they are known to be added or removed anyway.
 struct CommonLines {
     /// An ID for each line. Equal lines have equal IDs.
     std::vector<int> lineIds;
-    /// The 0-based position of each line in the compared range of its file.
+    /// The 0-based index of each line, counted from the first line that differs.
     std::vector<size_t> lineIndexes;
 
     void appendLine(int lineId, size_t lineIndex)
@@ -70,20 +70,20 @@ struct CommonLines {
 };
 
 /// The lines that the old and the new text have in common, with their positions in each text.
-struct CommonLinesPerText {
+struct OldAndNewCommonLines {
     CommonLines before;
     CommonLines after;
 };
 
-CommonLinesPerText findCommonLines(std::span<const QStringView> oldLines,
-                                   std::span<const QStringView> newLines)
+OldAndNewCommonLines findCommonLines(std::span<const QStringView> oldLines,
+                                     std::span<const QStringView> newLines)
 {
     const auto hashLine = [](QStringView line) { return qHash(line); };
     std::unordered_map<QStringView, int, decltype(hashLine)> idByLine(oldLines.size(), hashLine);
     for (const QStringView line : oldLines)
         idByLine.try_emplace(line, int(idByLine.size()));
     std::vector<bool> isInBothTexts(idByLine.size());
-    CommonLinesPerText commonLines;
+    OldAndNewCommonLines commonLines;
     for (size_t j = 0; j < newLines.size(); ++j) {
         if (const auto lineIdEntry = idByLine.find(newLines[j]); lineIdEntry != idByLine.end()) {
             commonLines.after.appendLine(lineIdEntry->second, j);
@@ -98,29 +98,29 @@ CommonLinesPerText findCommonLines(std::span<const QStringView> oldLines,
 }
 
 /// The numbers of lines that are equal at the start and at the end of two texts.
-struct CommonEdgeLineCounts {
+struct PrefixSuffixLengths {
     size_t prefixLineCount = 0;
     size_t suffixLineCount = 0;
 };
 
-/// Returns the numbers of equal lines at the start and at the end of the two files.
-///
-/// The number at the end is reduced by up to eight lines. Otherwise the closing tags of an inserted
-/// XML block could be mistaken for unchanged lines.
-CommonEdgeLineCounts commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
+/// Counts the identical lines at the start and at the end of two files, so that the diff can skip
+/// them. Up to eight identical lines at the end are not counted, because they may be the closing
+/// tags of a newly inserted XML block.
+PrefixSuffixLengths commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
 {
-    constexpr size_t kSuffixLinesToCompare = 8;
+    constexpr size_t kUnskippedSuffixLineCount = 8;
     const size_t shorterFileLineCount = std::min(before.lines.size(), after.lines.size());
-    const auto firstMismatch =
+    const auto firstMismatchIndex =
         std::ranges::mismatch(before.lines, after.lines).in1 - before.lines.begin();
-    const auto prefixLineCount = static_cast<size_t>(firstMismatch);
+    const auto prefixLineCount = static_cast<size_t>(firstMismatchIndex);
     size_t suffixLineCount = 0;
     while (suffixLineCount < shorterFileLineCount - prefixLineCount &&
            before.lines[before.lines.size() - 1 - suffixLineCount] ==
                after.lines[after.lines.size() - 1 - suffixLineCount])
         ++suffixLineCount;
-    return {prefixLineCount,
-            suffixLineCount > kSuffixLinesToCompare ? suffixLineCount - kSuffixLinesToCompare : 0};
+    return {prefixLineCount, suffixLineCount > kUnskippedSuffixLineCount
+                                 ? suffixLineCount - kUnskippedSuffixLineCount
+                                 : 0};
 }
 
 /// The role of a line in a unified diff: unchanged, only in the old text, or only in the new text.
@@ -137,9 +137,9 @@ struct ComparedLine {
 /// Returns all lines from the first to the last difference, with context lines at both ends.
 std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines &after)
 {
-    const CommonEdgeLineCounts commonLineCounts = commonPrefixAndSuffix(before, after);
-    const size_t prefixLineCount = commonLineCounts.prefixLineCount;
-    const size_t suffixLineCount = commonLineCounts.suffixLineCount;
+    const PrefixSuffixLengths identicalLineCounts = commonPrefixAndSuffix(before, after);
+    const size_t prefixLineCount = identicalLineCounts.prefixLineCount;
+    const size_t suffixLineCount = identicalLineCounts.suffixLineCount;
     const std::span oldLines =
         std::span(before.lines)
             .subspan(prefixLineCount, before.lines.size() - prefixLineCount - suffixLineCount);
@@ -210,9 +210,9 @@ std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const Compar
 }
 
 /// Iterates over the old or the new lines of a hunk, with passwords masked if requested.
-class HunkSideReader {
+class HunkLineReader {
 public:
-    HunkSideReader(std::span<const ComparedLine> hunk, const FileLines &file,
+    HunkLineReader(std::span<const ComparedLine> hunk, const FileLines &file,
                    int ComparedLine::*lineNumber, Passwords passwords)
     {
         const auto hasLineNumber = [lineNumber](const ComparedLine &line) {
@@ -258,8 +258,8 @@ private:
 void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines &before,
              const FileLines &after, Passwords passwords)
 {
-    HunkSideReader oldLineReader(hunk, before, &ComparedLine::before, passwords);
-    HunkSideReader newLineReader(hunk, after, &ComparedLine::after, passwords);
+    HunkLineReader oldLineReader(hunk, before, &ComparedLine::before, passwords);
+    HunkLineReader newLineReader(hunk, after, &ComparedLine::after, passwords);
     QString &text = diff.unified;
     text +=
         u"@@ -%1 +%2 @@\n"_s.arg(oldLineReader.headerLineRange(), newLineReader.headerLineRange());

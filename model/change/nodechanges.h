@@ -25,7 +25,7 @@ struct FileChange {
     QByteArray before;
     /// The new contents. If they are empty and `isNew` is false, the file is deleted.
     QByteArray after;
-    /// The Unix permission bits to set. Only the owner may read a file that contains a password.
+    /// The Unix permission bits to set, such as 0600 for a file that contains a password.
     int mode = 0644;
     bool isNew = false; ///< True if the file does not exist yet, in which case `before` is empty.
     bool isBinary = false;

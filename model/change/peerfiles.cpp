@@ -17,15 +17,15 @@ namespace das {
 
 namespace {
 
-/// Prefixes `path` with the subfolder that contains the analytics server, if the product has such a
-/// subfolder. The result is relative to the installation folder.
+/// Returns `path` prefixed with the analytics server's subfolder. Returns `path` unchanged if the
+/// product has no such subfolder.
 QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path)
 {
     return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
 }
 
-/// A view of a product pack in which the files copied from the template node override the
-/// original files.
+/// Reads each file from the template node (an existing node whose configuration is copied), and
+/// falls back to the product's original file if the template node lacks it.
 class TemplateNodeOverlay final : public PackSource {
 public:
     TemplateNodeOverlay(const Snapshot &templateNodeFiles, const PackSource &originalPack)
@@ -60,9 +60,9 @@ private:
     const PackSource &m_originalPack;
 };
 
-/// Reads the files that a new node copies (see pathsCopiedFromTemplateNode()), including their
-/// passwords, from an installation folder on this computer. Fails if a file cannot be read.
-Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &home)
+/// Reads the configuration, keystores and jars of the local installation folder `home` into memory.
+/// Passwords are not masked. Fails if a file cannot be read.
+Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QString &home)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(home);
     if (!pack)
@@ -95,10 +95,10 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
 /// (facts: files, own files of a node).
 bool isCopiedFromTemplateNode(const ProductProfile &profile, const QString &path)
 {
-    const auto containsPath = [&path](const QString &folder) {
+    const auto isPathInFolder = [&path](const QString &folder) {
         return path == folder || path.startsWith(folder + u'/');
     };
-    return std::ranges::any_of(pathsCopiedFromTemplateNode(profile), containsPath) &&
+    return std::ranges::any_of(pathsCopiedFromTemplateNode(profile), isPathInFolder) &&
            !profile.traits.nodeIdFiles.contains(path) &&
            !path.endsWith("/local-shard-allocation-config.conf"_L1) &&
            !path.contains("/patch0000/"_L1);
@@ -111,15 +111,16 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
 {
     for (QString NodePlan::*addressMember :
          {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
-        const auto hasTemplateNodeAddress = [&](const NodePlan &candidateNode) {
+        const auto sharesAddressWithTemplate = [&](const NodePlan &candidateNode) {
             return candidateNode.id != templateNode.id &&
                    candidateNode.*addressMember == templateNode.*addressMember;
         };
         if ((templateNode.*addressMember).isEmpty() ||
             templateNode.*addressMember == "localhost"_L1 ||
             (addressMember != &NodePlan::ip &&
-             std::ranges::any_of(plan.nodes, hasTemplateNodeAddress)))
-            // A host name that several nodes share may belong to a load balancer, so it is kept.
+             std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
+            // Do not replace an empty address, "localhost", or a host name that several nodes share
+            // (such as a load balancer's).
             continue;
         const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
         const QString newAddress = (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
@@ -143,11 +144,11 @@ Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const Node
                              "deploy over SSH, or enter a snapshot of %2")
                         .arg(node.id, templateNode.id));
     Result<Snapshot> files = templateNode.snapshot.isEmpty()
-                                 ? snapshotOfFolder(profile, templateNode.home)
+                                 ? readInstallationFolder(profile, templateNode.home)
                                  : openSnapshot(templateNode.snapshot);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
-        // The start script is copied only between nodes with the same roles, because it may contain
-        // the flags that select the roles (facts: launcher, flags).
+        // Copy the start script only if both nodes have the same roles, because the script may
+        // contain Java options that select the roles (facts: launcher, flags).
         if (!isCopiedFromTemplateNode(profile, path) || files->files.value(path).isEmpty() ||
             (path == profile.launcher && templateNode.roles != node.roles))
             files->files.remove(path);
@@ -155,8 +156,8 @@ Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const Node
     return files;
 }
 
-/// Returns the paths of the keystore and truststore of the template node that lie outside
-/// the copied folders. The user must copy those files by hand.
+/// Returns the paths of the keystore and truststore that the user must copy to the new node by
+/// hand, because they are outside the folders that are copied automatically.
 QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot &templateNodeFiles)
 {
     PackFiles files(templateNodeFiles, profile);
@@ -170,8 +171,8 @@ QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot 
     return paths;
 }
 
-/// Adds a file that is copied from the template node to `changes`, unless the file equals
-/// the original in the product pack.
+/// Records in `changes` that a file is copied from an existing node to the new node. Does nothing
+/// if the file is identical to the product's original file.
 Result<> addTemplateNodeFile(const QString &path, const QByteArray &bytes,
                              const PackSource &originalPack, const QString &templateNodeId,
                              NodeChanges &changes)

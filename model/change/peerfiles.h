@@ -15,19 +15,18 @@ QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile);
 /// Returns the folder of the secondary user stores, relative to the installation folder.
 QString userStoreFolder(const ProductProfile &profile);
 
-/// Returns true for configuration files, such as carbon.xml, in which the node's IP address always
-/// means the node itself and can safely be replaced. In other files, the address may mean another
-/// service on the same host.
+/// Returns true if a node's IP address in this file always refers to the node itself, as in
+/// carbon.xml. The address can then be replaced safely when the file is copied to another node.
 bool isFileWithNodeAddress(const QString &path);
 /// Returns a regular expression that matches `address` unless it is part of a longer address.
 QString addressPattern(const QString &address);
 
-/// Returns the changes that configure `node` like an existing template node. That node's files
-/// replace the original files, and the settings of the plan are then applied to them.
+/// Returns the changes that copy an existing node's configuration to `node` and then apply the
+/// plan's settings to the copy.
 ///
-/// The template node is `node.templateNodeId`, or the node's own current installation if that is
-/// empty. Its snapshot or installation folder must be an absolute path. Fails if the template node
-/// is not in the plan, if its files cannot be read on this computer, or if computeChanges() fails.
+/// The files come from the node `node.templateNodeId`, or from `node` itself if that ID is empty.
+/// The path to those files must be absolute. Fails if the source node is not in the plan, if its
+/// files cannot be read on this computer, or if computeChanges() fails.
 Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const ClusterPlan &plan,
                                             const NodePlan &node, const Secrets &secrets,
                                             const PackSource &originalPack);
