@@ -27,7 +27,7 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
 {
     if (op.verb == EditVerb::Ensure)
         return !value.exists;
-    // EditVerb::Set only changes an existing XML element, so it has no effect on a missing value.
+    // EditVerb::Uncomment adds a missing value, but EditVerb::Set only changes an existing one.
     return value.text.trimmed() != plannedValue.trimmed() &&
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
@@ -103,9 +103,9 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
 {
     ConfigValue majorityValue = mostCommonValue(nodeValues);
     const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
-    const QString majorityNodesText = nodeIds.size() <= 2
-                                          ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
-                                          : Text::tr("on %1 others").arg(nodeIds.size());
+    const QString majorityNodesLabel = nodeIds.size() <= 2
+                                           ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
+                                           : Text::tr("on %1 others").arg(nodeIds.size());
     for (const NodeValue &nodeValue : nodeValues) {
         const ConfigValue &value = nodeValue.value;
         // The same wrong value in several places of one node is reported as a single issue.
@@ -126,7 +126,7 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
             {issueId,
              Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
                  .arg(nodeValue.home->id, settingName, value.text, majorityValue.text,
-                      majorityNodesText),
+                      majorityNodesLabel),
              Text::tr("All nodes must have the same."),
              Text::tr("Set \"%1\" there, or this value on all others").arg(majorityValue.text)});
         if (!planKey.isEmpty())

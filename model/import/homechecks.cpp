@@ -9,8 +9,8 @@ namespace das {
 
 namespace {
 
-/// Reports missing files, duplicated elements and datasources (facts: files, datasource files), and
-/// Spark settings that lack a separator.
+/// Reports missing configuration files, malformed Spark settings, and XML elements or datasources
+/// that are defined twice (facts: files, datasource files).
 void checkConfigurationFiles(ImportState &state, const HomeReading &home)
 {
     for (const QString &path : home.survey.missingFiles)
@@ -88,8 +88,8 @@ void checkDatasourceReferences(ImportState &state, const HomeReading &home)
     }
 }
 
-/// Reports event stores without a usable datasource, and unused HBase datasources. A datasource has
-/// no effect unless analytics-config.xml names it (facts: event store, stores).
+/// Reports event stores whose datasource is missing or is an embedded database. Also reports HBase
+/// datasources that analytics-config.xml does not use (facts: event store, stores).
 void checkRecordStores(ImportState &state, const HomeReading &home)
 {
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
@@ -150,8 +150,8 @@ void checkMounts(ImportState &state, const HomeReading &home)
                                 .arg(firstOccurrence.line),
                             Text::tr("Remove one of the two")});
     }
-    // A wrong cacheId is only a hint, because the server ignores the cacheId of a remoteInstance
-    // that has a dbConfig (facts: registry, cacheid).
+    // Report a wrong <cacheId> in registry.xml only as a hint, because the server ignores that
+    // element if <dbConfig> is set (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
     const DataSource *source =
         home.findDatasource(&DatasourceInfo::jndiName, mount.dataSource.text);
@@ -166,12 +166,12 @@ void checkMounts(ImportState &state, const HomeReading &home)
              Severity::Hint});
 }
 
-/// Reports nodes whose HA mode does not fit their role. HA mode must be enabled on two receivers
-/// and on no other node (facts: event processing, two receivers).
+/// Reports nodes on which high-availability (HA) mode is wrongly on or off. Exactly two event
+/// receivers must use HA mode, and no other node (facts: event processing, two receivers).
 void checkHaMode(ImportState &state)
 {
     QList<const HomeReading *> receiversWithoutHa;
-    qsizetype haWorkerCount = 0;
+    qsizetype haReceiverCount = 0;
     for (const HomeReading &home : std::as_const(state.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
@@ -182,7 +182,7 @@ void checkHaMode(ImportState &state)
                             Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
                             Text::tr("It may become active instead of a receiver."),
                             Text::tr("Turn off HA mode there")});
-        else if (home.isHaWorker && ++haWorkerCount > 2)
+        else if (home.isHaWorker && ++haReceiverCount > 2)
             state.addIssue(home, home.eventProcessorMode.place,
                            {u"import.ha.many"_s,
                             Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
@@ -190,8 +190,8 @@ void checkHaMode(ImportState &state)
                             Text::tr("Turn off HA mode there")});
     }
     const auto usesApacheStorm = [](const HomeReading *home) { return home->names.usesStorm; };
-    if ((haWorkerCount == 0 && std::ranges::all_of(receiversWithoutHa, usesApacheStorm)) ||
-        haWorkerCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
+    if ((haReceiverCount == 0 && std::ranges::all_of(receiversWithoutHa, usesApacheStorm)) ||
+        haReceiverCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
         return;
     for (const HomeReading *home : std::as_const(receiversWithoutHa))
         state.addIssue(

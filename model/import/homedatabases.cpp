@@ -18,9 +18,9 @@ struct DatasourceField {
     QLatin1StringView key;
     const char *issueId; ///< The ID of the issue to report if the nodes disagree.
     const char *label;   ///< The untranslated display name of the field.
-    /// True if the field belongs to the server connection, like the host. False if it belongs to a
-    /// single database, like the schema.
-    bool identifiesServer = true;
+    /// True for fields that describe the database server, such as the host. False for fields that
+    /// describe one database on it, such as the schema.
+    bool isServerSetting = true;
 };
 constexpr DatasourceField kDatasourceFields[]{
     {"type"_L1, "import.database.type", QT_TRANSLATE_NOOP("das", "the kind of database server")},
@@ -38,10 +38,10 @@ constexpr DatasourceField kDatasourceFields[]{
     {"ownUrl"_L1, "import.database", QT_TRANSLATE_NOOP("das", "the URL"), false},
 };
 
-/// Splits a datasource into fields such as "host", "port" and "user" (see kDatasourceFields).
+/// Splits a datasource into fields such as "host", "port" and "user".
 ///
-/// A JDBC URL that cannot be parsed goes into the field "url", with {database} in place of the
-/// database name. If the database name cannot be found either, the URL goes into "ownUrl".
+/// If the JDBC URL cannot be parsed, the field "url" holds it with the database name replaced by
+/// "{database}". If the URL has no recognizable database name, "ownUrl" holds it unchanged.
 TextMap datasourceFields(const DataSource &source)
 {
     const QString url = withoutUrlPassword(source.url);
@@ -119,9 +119,10 @@ struct ImportedDatabase {
     TextMap databaseFields = {};
 };
 
-/// Collects each node's datasource fields, such as host and user, for one database of the plan.
-/// Reports nodes that use an embedded H2 database, unless `mayBeEmbedded` is true and no node uses
-/// a database server.
+/// Collects each node's connection settings, such as host and user, for one database.
+///
+/// If the database is mandatory, also reports nodes that use an embedded H2 database for it.
+/// `mayBeEmbedded` allows H2, provided that no node uses a database server instead.
 void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatabase,
                              bool mayBeEmbedded, bool isDatabaseMandatory)
 {
@@ -135,12 +136,12 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
             embeddedDatasources.append({&home, {source->name, source->urlValue.place}});
         if (isEmbeddedUrl(source->url) || !checkUrlAndUser(state, home, *source))
             continue;
-        const QMap<QString, ConfigValue> fieldsOutsideUrl{{u"user"_s, source->userValue},
-                                                          {u"driverClass"_s, source->driver}};
+        const QMap<QString, ConfigValue> nonUrlFieldValues{{u"user"_s, source->userValue},
+                                                           {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
-            if (const ConfigValue fieldOrigin = fieldsOutsideUrl.value(key, source->urlValue);
-                fieldOrigin.alias.isEmpty())
-                importedDatabase.nodeValues[key].append({&home, {text, fieldOrigin.place}});
+            if (const ConfigValue configuredValue = nonUrlFieldValues.value(key, source->urlValue);
+                configuredValue.alias.isEmpty())
+                importedDatabase.nodeValues[key].append({&home, {text, configuredValue.place}});
         }
     }
     importedDatabase.database->isEmbedded =
@@ -172,10 +173,10 @@ void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatab
         state.locationsByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
         state.addToSummary(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
         if (!isLocalRegistry || (isUnanimous(nodeValues) && field.key != "name"_L1))
-            (field.identifiesServer ? importedDatabase.serverFields
-                                    : importedDatabase.databaseFields)
+            (field.isServerSetting ? importedDatabase.serverFields
+                                   : importedDatabase.databaseFields)
                 .insert(field.key, majorityValue.text);
-        else if (field.identifiesServer)
+        else if (field.isServerSetting)
             allNodesUseSameServer = false;
     }
     if (!allNodesUseSameServer)
@@ -213,8 +214,8 @@ void addConnection(ImportState &state, const QList<ImportedDatabase> &databasesO
     }
 }
 
-/// Chooses the connection that supplies the JDBC driver for the nodes' local registries when these
-/// are on different database servers. Adds a connection if none uses the required driver.
+/// Selects the connection whose JDBC driver the nodes use for their own registry databases, and
+/// adds one if needed. Does nothing if those databases share one server or use different drivers.
 void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
     const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);
@@ -222,21 +223,23 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &lo
         return;
     const DataSource &source =
         *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryKey);
-    auto found =
+    auto matchingConnection =
         std::ranges::find_if(plan.connections, [&source](const DatabaseConnection &connection) {
             return driverClassOf(connection, source.url) == source.driver.text;
         });
-    if (found == plan.connections.end()) {
-        found = plan.connections.insert(found, connectionForUrl(source.url, plan.connection()));
-        found->name = kLocalRegistryKey;
-        found->driverClass = source.driver.text;
-        found->host = found->url = QString();
+    if (matchingConnection == plan.connections.end()) {
+        matchingConnection = plan.connections.insert(
+            matchingConnection, connectionForUrl(source.url, plan.connection()));
+        matchingConnection->name = kLocalRegistryKey;
+        matchingConnection->driverClass = source.driver.text;
+        matchingConnection->host = matchingConnection->url = QString();
     }
-    plan.databases.local.connection = found == plan.connections.begin() ? QString() : found->name;
+    plan.databases.local.connection =
+        matchingConnection == plan.connections.begin() ? QString() : matchingConnection->name;
 }
 
-/// Imports the database name of a node's local registry, and its schema, URL and user if they
-/// differ from the plan's common settings.
+/// Copies the name of a node's own registry database into the plan. Also copies the schema, URL
+/// and user if they differ from the cluster-wide settings.
 void importLocalRegistry(ImportState &state, const NodeValue &name)
 {
     ClusterPlan &plan = state.plan;

@@ -14,9 +14,10 @@ bool usesMemberList(const HomeReading &home)
     return home.settingValue(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
 }
 
-/// Returns true if the nodes with `role` serve as the cluster's well-known members: every node's
-/// member list names exactly those nodes. At least two nodes, but not all, must have the role.
-bool isWellKnownMemberRole(Role role, const ImportState &state)
+/// Returns true if the nodes with `role` are the cluster's seed nodes ("well-known members"), that
+/// is, if every node lists exactly these nodes as members. Returns false if fewer than two nodes
+/// or all nodes have the role.
+bool isSeedNodeRole(Role role, const ImportState &state)
 {
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
     const auto listsOnlyNodesWithRole = [&](const HomeReading &home) {
@@ -25,41 +26,41 @@ bool isWellKnownMemberRole(Role role, const ImportState &state)
                    return &other == &home || home.listsMember(other.endpoint) == hasRole(other);
                });
     };
-    const auto count = std::ranges::count_if(state.homes, hasRole);
-    return count >= 2 && count < state.homes.size() &&
+    const auto nodeCountWithRole = std::ranges::count_if(state.homes, hasRole);
+    return nodeCountWithRole >= 2 && nodeCountWithRole < state.homes.size() &&
            std::ranges::all_of(state.homes, listsOnlyNodesWithRole);
 }
 
-/// Reports a node whose own cluster address differs from the address in the other nodes' member
-/// lists.
+/// Reports a node that announces one address while the other nodes list it under another.
 ///
-/// The plan normally keeps the address from the node's own axis2.xml, because the node may have
-/// moved. The address from the member lists is used instead if the node's own address is a loopback
-/// address, or if the node's member list or high-availability settings also contain it.
+/// The plan keeps the announced address, because the node may have moved. There are two exceptions,
+/// in which the plan gets the listed address:
+/// - The announced address is a loopback address.
+/// - The node itself uses the listed address in its member list or high-availability settings.
 void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
 {
     QSet<QString> memberListEndpoints;
     for (const HomeReading &home : std::as_const(state.homes))
         memberListEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
-    const QSet<QString> endpointsWithoutNode = memberListEndpoints - importedEndpoints;
-    const QString unmatchedEndpoint =
-        endpointsWithoutNode.size() == 1 ? *endpointsWithoutNode.cbegin() : QString();
-    const QString host = hostOf(unmatchedEndpoint);
-    // Returns true if the node's high-availability settings use the host from the member lists,
-    // while the node's own cluster address is a different one.
-    const auto haSyncUsesUnmatchedHost = [&](const HomeReading &home) {
+    const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedEndpoints;
+    const QString unknownEndpoint =
+        unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
+    const QString host = hostOf(unknownEndpoint);
+    // Returns true if the node uses `host` for high-availability event synchronization, but
+    // announces a different address to the cluster.
+    const auto syncsEventsOnListedHost = [&](const HomeReading &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
     const auto isAbsentFromMemberLists = [&](const HomeReading &home) {
         return isIpv4(home.names.address) &&
-               (!memberListEndpoints.contains(home.endpoint) || haSyncUsesUnmatchedHost(home));
+               (!memberListEndpoints.contains(home.endpoint) || syncsEventsOnListedHost(home));
     };
-    const auto listsUnmatchedEndpoint = [&unmatchedEndpoint](const HomeReading &home) {
-        return home.listsMember(unmatchedEndpoint);
+    const auto listsUnknownEndpoint = [&unknownEndpoint](const HomeReading &home) {
+        return home.listsMember(unknownEndpoint);
     };
     if (!isIpv4(host) || isLoopback(host) ||
         std::ranges::count_if(state.homes, isAbsentFromMemberLists) != 1 ||
-        std::ranges::count_if(state.homes, listsUnmatchedEndpoint) < 2)
+        std::ranges::count_if(state.homes, listsUnknownEndpoint) < 2)
         return;
     HomeReading &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
     NodePlan &node = state.plan.nodes[home.nodeIndex];
@@ -68,13 +69,13 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
         home.settingValue(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
         {isLoopback(node.ip) ? u"node.ip.loopback"_s : u"import.member.address"_s,
          Text::tr("%1 announces %2, but is listed as %3")
-             .arg(home.id, node.endpoint(), unmatchedEndpoint),
+             .arg(home.id, node.endpoint(), unknownEndpoint),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    importedEndpoints.insert(home.endpoint = unmatchedEndpoint);
-    if (isLoopback(node.ip) || listsUnmatchedEndpoint(home) || haSyncUsesUnmatchedHost(home)) {
+    importedEndpoints.insert(home.endpoint = unknownEndpoint);
+    if (isLoopback(node.ip) || listsUnknownEndpoint(home) || syncsEventsOnListedHost(home)) {
         node.ip = host;
-        node.port = unmatchedEndpoint.section(u':', -1).toInt();
+        node.port = unknownEndpoint.section(u':', -1).toInt();
     }
 }
 
@@ -98,21 +99,21 @@ void checkMemberList(ImportState &state, const HomeReading &home,
                      const QSet<QString> &importedEndpoints)
 {
     const Place memberListLocation = home.settingValue(u"clustering.members"_s).place;
-    QStringList endpointsWithoutNode = home.names.members.keys();
-    endpointsWithoutNode.removeIf(
+    QStringList unknownMemberEndpoints = home.names.members.keys();
+    unknownMemberEndpoints.removeIf(
         [&importedEndpoints](const QString &member) { return importedEndpoints.contains(member); });
-    endpointsWithoutNode.sort();
-    for (const QString &member : std::as_const(endpointsWithoutNode))
+    unknownMemberEndpoints.sort();
+    for (const QString &member : std::as_const(unknownMemberEndpoints))
         state.addIssue(home, {memberListLocation.file, home.names.members[member]},
                        unknownMemberIssue(home.id, member));
-    const std::optional<Role> wellKnownRole = state.plan.cluster.wellKnownMembers;
+    const std::optional<Role> seedNodeRole = state.plan.cluster.wellKnownMembers;
     QList<const HomeReading *> nodesAbsentFromMemberList;
-    bool memberListHasAnyPeer = false;
+    bool listsAnyOtherNode = false;
     for (const HomeReading &other : std::as_const(state.homes)) {
-        if (&other == &home || (wellKnownRole && !other.roles.testFlag(*wellKnownRole)))
+        if (&other == &home || (seedNodeRole && !other.roles.testFlag(*seedNodeRole)))
             continue;
         if (home.listsMember(other.endpoint))
-            memberListHasAnyPeer = true;
+            listsAnyOtherNode = true;
         else
             nodesAbsentFromMemberList.append(&other);
     }
@@ -121,10 +122,10 @@ void checkMemberList(ImportState &state, const HomeReading &home,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
                             .arg(home.id, other->id, other->endpoint),
-                        memberListHasAnyPeer ? Text::tr("It finds that node only through others.")
-                                             : Text::tr("It lists no other node at all."),
+                        listsAnyOtherNode ? Text::tr("It finds that node only through others.")
+                                          : Text::tr("It lists no other node at all."),
                         Text::tr("Add the member"),
-                        memberListHasAnyPeer ? Severity::Warning : Severity::Error});
+                        listsAnyOtherNode ? Severity::Warning : Severity::Error});
 }
 
 } // namespace
@@ -135,10 +136,10 @@ void importMembers(ImportState &state)
                                     isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
     if (isCustomMembership || !state.quorumServerEndpoint.isEmpty())
         state.plan.cluster.membership = Membership::Keep;
-    const auto wellKnownRole = std::ranges::find_if(
-        allRoles(), [&](Role role) { return isWellKnownMemberRole(role, state); });
-    if (wellKnownRole != allRoles().end())
-        state.plan.cluster.wellKnownMembers = *wellKnownRole;
+    const auto seedNodeRole =
+        std::ranges::find_if(allRoles(), [&](Role role) { return isSeedNodeRole(role, state); });
+    if (seedNodeRole != allRoles().end())
+        state.plan.cluster.wellKnownMembers = *seedNodeRole;
     QSet<QString> importedEndpoints{state.quorumServerEndpoint};
     for (const HomeReading &home : std::as_const(state.homes))
         importedEndpoints.insert(home.endpoint);

@@ -11,14 +11,14 @@ namespace {
 void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeReading &home)
 {
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
-    const PackElement file{&files.document(editRule.path, editRule.kind)};
+    const PackElement documentRoot{&files.document(editRule.path, editRule.kind)};
     for (qsizetype depth = 2; depth <= path.steps.size(); ++depth) {
         const QString partialPath = XmlPath{path.steps.first(depth), {}}.text();
-        const QList<PackElement> matchingElements = file.all(partialPath);
+        const QList<PackElement> matchingElements = documentRoot.all(partialPath);
         if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const Place effectiveElementLocation = file.value(partialPath).place;
+        const Place effectiveElementLocation = documentRoot.value(partialPath).place;
         const Place ignoredElementLocation =
             (effectiveElementLocation == matchingElements.first().place()
                  ? matchingElements.last()
@@ -57,7 +57,7 @@ bool HomeReading::ignoresSetting(const QString &settingId) const
     if (const auto parentSettingValue = values.constFind(settingId.section(u'.', 0, -2));
         parentSettingValue != values.cend())
         return !parentSettingValue->exists;
-    // Only analyzers read the Spark settings (facts: spark, settings).
+    // Spark settings are ignored unless the node has the analyzer role (facts: spark, settings).
     return (settingId == "server.offset"_L1 && names.hasPortOffsetOption) ||
            (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
            (settingIdPrefix == "ha"_L1 && !isHaWorker) ||

@@ -60,13 +60,14 @@ struct ImportState : ImportedCluster {
     /// The installation folders being imported. Unconfigured folders (freshly unpacked product
     /// packs) are removed from this list after the node roles have been assigned.
     QList<HomeReading> homes = {};
-    /// The file and line from which each plan value was read, keyed by its key in the plan.
+    /// The file and line from which each value was imported. The key is the value's path in the
+    /// plan, such as "databases/users/name".
     QMap<QString, Place> locationsByPlanKey = {};
     /// Maps each reported mismatch between nodes to its index in `issues`, so that it is reported
     /// only once. The key is {issue ID, the node's value, the majority value, node ID}.
     QHash<QStringList, qsizetype> issueIndexByMismatch{};
-    /// File positions that were appended to an existing issue, as in "Also in carbon.xml, line 12",
-    /// instead of being reported as separate issues.
+    /// The file positions that an issue mentions in addition to its main position, as in
+    /// "Also in carbon.xml, line 12".
     QList<Place> mergedIssueLocations = {};
     /// The "host:port" of an extra server that joins the cluster only to provide a majority
     /// (quorum), and is therefore left out of the plan. Empty if there is none.
@@ -78,13 +79,13 @@ struct ImportState : ImportedCluster {
     bool isReported(const Place &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
     NodeValues collectNodeValues(const QString &settingId) const;
-    /// Returns the majority value and adds an issue for each node that has a different one.
-    /// `settingName` is a display name such as "the cluster domain". `planKey` is the setting's key
-    /// in the plan, or empty if it has none.
+    /// Returns the value that most nodes have, and adds an issue for each node that differs.
+    /// `settingName` is a display name such as "the cluster domain". `planKey` is the setting's
+    /// path in the plan, such as "spark/masterCount", or empty if the plan does not store it.
     ConfigValue resolveByMajority(const NodeValues &nodeValues, const QString &issueId,
                                   const QString &settingName, const QString &planKey = {});
-    /// Adds rows to the import summary (`settings`): one for each distinct value that the nodes
-    /// have for a setting. Skips empty values and `defaultValue`.
+    /// Adds one row to the import summary for each distinct value in `nodeValues`. Skips empty
+    /// values and `defaultValue`.
     void addToSummary(const QString &settingName, const NodeValues &nodeValues, bool isPlanned,
                       const QString &defaultValue = {});
 };
@@ -103,8 +104,8 @@ IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source,
 /// Reads one installation folder, without assigning its node ID, index or roles. Fails if a file
 /// cannot be read or parsed.
 Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile);
-/// Assigns a unique node ID to each installation folder. The IDs are the folder names, host names
-/// or parent folder names, whichever are unique first, and otherwise "node1", "node2" and so on.
+/// Assigns a unique node ID to each installation folder. Uses the folder names if they are unique.
+/// Otherwise tries the host names, then the parent folder names, and finally "node1", "node2", ...
 void assignNodeIds(QList<HomeReading> &homes);
 /// Assigns roles to each node and returns the resulting deployment pattern.
 ///

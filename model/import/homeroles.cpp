@@ -41,9 +41,9 @@ std::optional<Roles> rolesFromNodeId(const QString &id)
 /// Returns true if the Spark settings, which only analyzers read, differ from the original files.
 bool hasSparkSettings(const HomeReading &home)
 {
-    const ConfigValue count = home.settingValue("spark.masterCount"_L1);
+    const ConfigValue sparkMasterCount = home.settingValue("spark.masterCount"_L1);
     return home.settingValue("spark.symbolicLink"_L1).exists ||
-           (count.exists && count.text != "1"_L1);
+           (sparkMasterCount.exists && sparkMasterCount.text != "1"_L1);
 }
 
 /// Returns true if the node is probably an event receiver. This is assumed if the event processor's
@@ -55,10 +55,11 @@ bool looksLikeReceiver(const HomeReading &home)
             home.eventProcessorMode.text != "HA"_L1);
 }
 
-/// Guesses unknown roles: HA mode indicates a receiver and Spark settings indicate an analyzer.
+/// Guesses the roles of the nodes whose roles are unknown.
 ///
-/// If no node has Spark settings, all guessed nodes are analyzers. Without HA mode, only one node
-/// becomes a receiver, because two would publish each event twice.
+/// A node in high-availability mode becomes an event receiver. If the cluster has no receiver, only
+/// the first node becomes one, because two would publish each event twice. Nodes with Spark
+/// settings become analyzers; if there are no such nodes, all guessed nodes do.
 void guessRoles(QList<HomeReading> &homes)
 {
     const bool anyNodeHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
@@ -75,11 +76,11 @@ void guessRoles(QList<HomeReading> &homes)
     }
 }
 
-/// Returns true if the nodes match WSO2's "minimum high availability" pattern: two nodes that may
-/// each have all roles.
+/// Returns true if the nodes form WSO2's "minimum high availability" (HA) deployment: exactly two
+/// nodes, each with all roles.
 ///
-/// Normally both nodes must have the event processor's HA mode enabled. If both nodes have Spark
-/// settings, it is enough that one node has HA mode, or that the roles of both nodes are known.
+/// Both nodes must be in HA mode. As an exception, two nodes with Spark settings also qualify if
+/// one is in HA mode or if the roles of both are known.
 bool isMinimumHaPair(const QList<HomeReading> &homes)
 {
     const auto mayHaveAllRoles = [](const HomeReading &home) {
@@ -104,15 +105,15 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
 {
     const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
     Roles roles = kAllRoles;
-    for (const EditTemplate &place : profile.settings) {
-        if (!place.op.id.startsWith("without."_L1))
+    for (const EditTemplate &editRule : profile.settings) {
+        if (!editRule.op.id.startsWith("without."_L1))
             continue;
-        QStringList values{home.settingValue(place.op.id).text};
+        QStringList values{home.settingValue(editRule.op.id).text};
         if (isRunning)
             values =
-                QStringList{QString()} + home.snapshot->options.filter(place.op.location + u'=');
+                QStringList{QString()} + home.snapshot->options.filter(editRule.op.location + u'=');
         if (values.last().endsWith("true"_L1))
-            roles &= ~(*roleNamed(place.op.id.section(u'.', 1)) | Role::Dashboard);
+            roles &= ~(*roleNamed(editRule.op.id.section(u'.', 1)) | Role::Dashboard);
     }
     if (roles == kAllRoles && !isRunning)
         return std::nullopt;

@@ -52,21 +52,21 @@ void importPerNodeValue(ImportState &state, const QString &key, const QString &s
     }
 }
 
-/// Imports one setting by reversing the profile's rule for writing it. For example, a rule that
-/// writes "${spark.masterCount}" supplies the plan's value "spark/masterCount".
+/// Reads the setting that `editRule` would write, and stores its value in the plan. For example,
+/// for a rule that writes "${spark.masterCount}", the value is stored as "spark/masterCount".
 ///
-/// A setting that the plan does not store is listed in the import summary if it has a display name.
-/// It is compared across the nodes if it has an issue ID.
-void importProfileSetting(ImportState &state, const EditTemplate &editRule)
+/// If the plan has no field for the setting, the value can still appear in the import summary and
+/// be compared across the nodes.
+void importSettingForRule(ImportState &state, const EditTemplate &editRule)
 {
-    static const QRegularExpression setting(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
-    const QRegularExpressionMatch name = setting.match(editRule.op.value);
-    const QString key = name.captured(1) + u'/' + name.captured(2);
+    static const QRegularExpression placeholderRegex(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
+    const QRegularExpressionMatch placeholderMatch = placeholderRegex.match(editRule.op.value);
+    const QString key = placeholderMatch.captured(1) + u'/' + placeholderMatch.captured(2);
     const QString settingName =
         editRule.displayName.isEmpty() ? key : translateProfileText(editRule.displayName);
     const QString issueId = editRule.issueId.isEmpty() ? u"import.setting"_s : editRule.issueId;
     if (key.startsWith("node/"_L1))
-        return importPerNodeValue(state, name.captured(2), editRule.op.id);
+        return importPerNodeValue(state, placeholderMatch.captured(2), editRule.op.id);
     if (valueAt(state.plan, key) && !state.locationsByPlanKey.contains(key))
         return importMajorityValue(state, key, state.collectNodeValues(editRule.op.id), issueId,
                                    settingName);
@@ -152,11 +152,11 @@ void importSvnCommitterNode(ImportState &state)
 
 void importSettings(ImportState &state)
 {
-    const Facts productVariables = conditionFlagsFor(state.profile, {}, {});
+    const Facts productConditionFlags = conditionFlagsFor(state.profile, {}, {});
     for (const EditTemplate &editRule : state.profile.settings) {
-        if (productVariables.satisfies(
+        if (productConditionFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
-            importProfileSetting(state, editRule);
+            importSettingForRule(state, editRule);
     }
     importInferredSettings(state);
     importDatasourceSettings(state);
@@ -167,8 +167,8 @@ void importSettings(ImportState &state)
         if (node.heapSize == state.profile.traits.heapSize ||
             heapSizeInMegabytes(node.heapSize) < 256)
             node.heapSize.clear();
-        // A node in a container image has a loopback cluster address until it starts, so take its
-        // real address from its high-availability settings.
+        // Some container images set the cluster address only at startup. In that case, take the
+        // node's IP address from its high-availability settings.
         if (home.names.setsAddressAtStartup && home.isHaWorker)
             node.ip = home.settingValue(u"ha.eventSync"_s).text;
     }

@@ -24,8 +24,8 @@ tl::unexpected<UnsupportedHome> unsupportedHomeError(const Error &error,
     return tl::unexpected(UnsupportedHome{error, true, candidates});
 }
 
-/// Caches the plan that a deployment saved in a node's backup. The JSON text is kept to recognize
-/// the same plan on other nodes without parsing it again.
+/// The most recently parsed plan file. All nodes usually have the same plan file in their backup
+/// folders, so this cache avoids parsing it once per node.
 struct DeployedPlanCache {
     QByteArray json;
     ClusterPlan plan;
@@ -68,9 +68,8 @@ void excludeQuorumMember(ImportState &state)
     state.homes.erase(member);
 }
 
-/// Adds a node to the plan for each installation folder, and returns the folders' inspection
-/// results, which validate() needs. An unconfigured folder is reported and skipped by the later
-/// steps.
+/// Adds a node to the plan for each installation folder, and returns the information about the
+/// folders that validate() needs. Reports unconfigured folders and removes them from `state.homes`.
 PackSurveys addNodes(ImportState &state)
 {
     assignNodeIds(state.homes);
@@ -112,8 +111,8 @@ void addValidationIssues(ImportState &state, const PackSurveys &inspectionResult
         };
         issue.place = state.locationsByPlanKey.value(
             issue.where, state.locationsByPlanKey.value(node + u"/home"_s));
-        // Downgrade "analyzers have different installation paths" to a warning. The user may have
-        // imported local copies, whose paths say nothing about the real paths on the hosts.
+        // The imported folders may be local copies, whose paths differ from the real paths on the
+        // hosts. In that case, issues about Spark's installation path are dropped or downgraded.
         if (issue.id == "spark.home.different"_L1 && needsProductPack(state.plan))
             continue;
         if (issue.id == "spark.symbolic-link.missing"_L1 && needsProductPack(state.plan)) {
