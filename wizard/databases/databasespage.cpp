@@ -88,7 +88,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
         }
     });
     reload();
-    headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
+    headerButtonLayout()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DatabasesPage::status() const
@@ -158,8 +158,8 @@ void DatabasesPage::addHeaderButtons()
     addConnectionButton->setToolTip(tr("For databases on another server"));
     connect(m_removeButton, &QPushButton::clicked, this, &DatabasesPage::removeServer);
     connect(addConnectionButton, &QPushButton::clicked, this, &DatabasesPage::addServer);
-    headerButtons()->addWidget(m_removeButton, 0, Qt::AlignBottom);
-    headerButtons()->addWidget(addConnectionButton, 0, Qt::AlignBottom);
+    headerButtonLayout()->addWidget(m_removeButton, 0, Qt::AlignBottom);
+    headerButtonLayout()->addWidget(addConnectionButton, 0, Qt::AlignBottom);
 }
 
 void DatabasesPage::addTable()

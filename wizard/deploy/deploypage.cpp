@@ -39,7 +39,7 @@ DeployPage::DeployPage(PlanSession &session)
       m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); }),
       m_tabs(newTabBar(u"writeTabs"_s, tr("View"), {tr("Deploy"), tr("Backups")}))
 {
-    headerButtons()->addWidget(m_tabs, 0, Qt::AlignBottom);
+    headerButtonLayout()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     addTargets();
     body()->addSpacing(Grid(this).lines(1.0 / 3));
@@ -73,7 +73,7 @@ DeployPage::DeployPage(PlanSession &session)
     m_progressDelay.setInterval(400ms);
     m_progressDelay.setSingleShot(true);
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_done); });
-    headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
+    headerButtonLayout()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DeployPage::status() const

@@ -54,7 +54,7 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_svnWidgets.append(m_connectionTestPanel);
     m_form->addWidget(newIssueStrip({kSyncKindKey}, u"syncFindings"_s));
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
-    headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
+    headerButtonLayout()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DeploymentSyncPage::status() const

@@ -19,13 +19,13 @@ namespace {
 /// The distance in pixels from a button's edge to its focus frame.
 constexpr int kButtonFocusInset = 3;
 
-QFont fontOf(const QWidget *widget)
+QFont widgetOrDefaultFont(const QWidget *widget)
 {
     return widget != nullptr ? widget->font() : QApplication::font();
 }
 
-/// Returns `option` with a lighter Window colour, so that outlines are visible in a dark theme.
-/// The Fusion style computes the outline colour by darkening the Window colour.
+/// Returns `option` with a lighter QPalette::Window colour. Qt's Fusion style derives outlines from
+/// that colour, so they would otherwise be invisible in a dark theme.
 template <typename Option>
 Option withVisibleOutline(Option option)
 {
@@ -48,7 +48,7 @@ QString withBidiIsolates(const QString &text)
 {
     if (!QApplication::isRightToLeft() || text.isEmpty())
         return text;
-    const QString bidiIsolateReplacement = u"\u2066\\1\u2069"_s;
+    const QString isolatedMatchTemplate = u"\u2066\\1\u2069"_s;
     static const QRegularExpression leftToRightOnlyPattern(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
     // Matches a piece of left-to-right text, such as "/dfs/data" or "+25", inside a right-to-left
     // sentence. Trailing punctuation and enclosing brackets belong to the sentence and are not
@@ -57,15 +57,15 @@ QString withBidiIsolates(const QString &text)
         u"([-+\u2212/~.&$<{]*[A-Za-z0-9]"
         "(?:(?:[!-'*+/0-9<-~\u2212 -]|[.,:;](?! [^0-9])|\\([!-'*-~ ]*\\))*"
         "(?:[A-Za-z0-9/%}>*+]|\\([!-'*-~ ]*\\)))?)"_s);
-    // Remove the Unicode bidi isolate characters that translations put around arguments. Otherwise,
-    // the words of a phrase such as "7611 Thrift" would be displayed in reverse order.
+    // Remove the Unicode bidi isolates that the translation already contains. If "7611" and
+    // "Thrift" were isolated separately, right-to-left text would show them as "Thrift 7611".
     static const QRegularExpression bidiIsolatePattern(u"[\u2066-\u2069]"_s);
     const QString textWithoutIsolates = QString(text).remove(bidiIsolatePattern);
     return QString(textWithoutIsolates)
         .replace(leftToRightOnlyPattern.match(textWithoutIsolates).hasMatch()
                      ? leftToRightOnlyPattern
                      : leftToRightPhrasePattern,
-                 bidiIsolateReplacement);
+                 isolatedMatchTemplate);
 }
 
 AppStyle::AppStyle(const QString &baseStyleName)
@@ -85,7 +85,7 @@ QSize AppStyle::sizeFromContents(ContentsType type, const QStyleOption *option, 
 {
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
     if (type == CT_PushButton)
-        result.rwidth() += Grid(fontOf(widget)).lines(2.0 / 3);
+        result.rwidth() += Grid(widgetOrDefaultFont(widget)).lines(2.0 / 3);
     return result;
 }
 
@@ -93,7 +93,7 @@ int AppStyle::pixelMetric(PixelMetric metric, const QStyleOption *option,
                           const QWidget *widget) const
 {
     if (metric == PM_FocusFrameHMargin || metric == PM_HeaderMargin)
-        return Grid(fontOf(widget)).lines(1.0 / 3);
+        return Grid(widgetOrDefaultFont(widget)).lines(1.0 / 3);
     return QProxyStyle::pixelMetric(metric, option, widget);
 }
 
@@ -107,13 +107,13 @@ int AppStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidge
     return QProxyStyle::styleHint(hint, option, widget, result);
 }
 
-bool AppStyle::needsOutline(const QStyleOption *option) const
+bool AppStyle::needsLighterOutline(const QStyleOption *option) const
 {
     return option != nullptr && isDark(option->palette) && baseStyle()->name() == "fusion"_L1;
 }
 
-/// Returns whether this style must draw a focus frame around the widget. That is the case if the
-/// widget has keyboard focus and the base style is Fusion, which omits some focus frames.
+/// Returns true if the widget has keyboard focus and the base style is Qt's Fusion. Fusion omits
+/// some focus frames, so this style has to draw them.
 bool AppStyle::needsFocusFrame(const QStyleOption *option) const
 {
     constexpr State kKeyboardFocusFlags = State_HasFocus | State_KeyboardFocusChange;
@@ -129,11 +129,11 @@ void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *optio
     const bool isLineEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
     const bool isCheckOrRadioIndicator =
         element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
-    if (isLineEdit && frame != nullptr && needsOutline(option)) {
+    if (isLineEdit && frame != nullptr && needsLighterOutline(option)) {
         const QStyleOptionFrame outlinedFrameOption = withVisibleOutline(*frame);
         return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
     }
-    if (isCheckOrRadioIndicator && button != nullptr && needsOutline(option)) {
+    if (isCheckOrRadioIndicator && button != nullptr && needsLighterOutline(option)) {
         const QStyleOptionButton outlinedFrameOption = withVisibleOutline(*button);
         return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
     }
@@ -163,8 +163,8 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
         drawFocusFrame(painter, *option, 0);
 }
 
-/// Corrects two problems in right-to-left layouts: Qt aligns a button's text far from its icon, and
-/// it treats a sentence that starts with a path or a Latin name as left-to-right text.
+/// Draws text with two corrections for right-to-left languages. A button's text is placed next to
+/// the button's icon. A sentence runs right to left even if it starts with a Latin word.
 void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
                             const QPalette &palette, bool isEnabled, const QString &text,
                             QPalette::ColorRole role) const
@@ -185,7 +185,7 @@ void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComp
                                   QPainter *painter, const QWidget *widget) const
 {
     const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
-    if (control == CC_SpinBox && spinBox != nullptr && needsOutline(option)) {
+    if (control == CC_SpinBox && spinBox != nullptr && needsLighterOutline(option)) {
         const QStyleOptionSpinBox outlinedFrameOption = withVisibleOutline(*spinBox);
         return QProxyStyle::drawComplexControl(control, &outlinedFrameOption, painter, widget);
     }

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Declares the application's widget style, which applyDesktopLook() installs at startup, and the
-/// support for right-to-left text that custom-painted widgets share with that style.
+/// Declares the application's QStyle, which applyDesktopLook() installs at startup. Also declares a
+/// helper for drawing right-to-left text in custom-painted widgets.
 #include <QProxyStyle>
 
 namespace das {
@@ -21,8 +21,8 @@ class AppStyle : public QProxyStyle {
     Q_OBJECT
 
 public:
-    /// Creates a style on top of the style `baseStyleName`, or of the desktop's style if it is
-    /// empty.
+    /// Creates a proxy for the Qt style `baseStyleName`, such as "fusion". An empty name selects
+    /// the desktop's style.
     explicit AppStyle(const QString &baseStyleName = {});
 
     using QProxyStyle::polish;
@@ -43,7 +43,7 @@ public:
                             QPainter *painter, const QWidget *widget) const override;
 
 private:
-    bool needsOutline(const QStyleOption *option) const;
+    bool needsLighterOutline(const QStyleOption *option) const;
     bool needsFocusFrame(const QStyleOption *option) const;
 
     /// True while drawControl() draws the label of a right-to-left push button that has an icon.

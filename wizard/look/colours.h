@@ -35,7 +35,8 @@ QColor successColour(const QPalette &palette);
 /// Returns the pale background colour for an issue of `severity`.
 QColor severityTint(Severity severity, const QPalette &palette);
 
-/// Returns the colour that identifies `role` in the diagram and in the node table's check boxes.
+/// Returns the colour of a node role, such as receiver or indexer. The cluster diagram and the node
+/// table use the same colours.
 QColor roleColour(Role role, const QPalette &palette);
 
 enum class DiffColour : quint8 { AddedLine, AddedWords, RemovedLine, RemovedWords };

@@ -29,7 +29,7 @@ constexpr ColourScheme kLightScheme{0xeff0f1, 0x232629, 0xffffff, 0xf7f7f7,
 constexpr ColourScheme kDarkScheme{0x2a2e32, 0xfcfcfc, 0x1b1e20, 0x232629,
                                    0x31363b, 0x3daee9, 0x1d99f3};
 
-QPalette paletteOf(const ColourScheme &scheme)
+QPalette paletteForScheme(const ColourScheme &scheme)
 {
     QPalette palette(QColor(scheme.button), QColor(scheme.window));
     const auto text = QColor(scheme.windowText);
@@ -58,8 +58,8 @@ void applyColourScheme(const QString &schemeName)
 {
     QApplication::setStyle(new AppStyle(schemeName.isEmpty() ? QString() : u"fusion"_s));
     QApplication::setPalette(schemeName.isEmpty()      ? QPalette()
-                             : schemeName == "dark"_L1 ? paletteOf(kDarkScheme)
-                                                       : paletteOf(kLightScheme));
+                             : schemeName == "dark"_L1 ? paletteForScheme(kDarkScheme)
+                                                       : paletteForScheme(kLightScheme));
 }
 
 } // namespace

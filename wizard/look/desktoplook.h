@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// Installs AppStyle over the desktop's style, or over Fusion if the user chose a light or dark
-/// colour scheme.
+/// Sets the application's style and palette. The base style is the desktop's style, or Qt's Fusion
+/// if the user has chosen a light or dark colour scheme.
 ///
 /// The environment variable DAS_SETUP_PALETTE ("light" or "dark") overrides that choice and also
 /// fixes the font size, so that screenshots and tests look the same on every desktop.

@@ -24,8 +24,8 @@ private:
     qreal m_charWidth;
 };
 
-/// Returns margins in which `start` is the left margin, or the right margin in a right-to-left
-/// application. Qt mirrors the contents of a layout, but not its margins.
+/// Returns QMargins(start, top, end, bottom), with `start` and `end` swapped in a right-to-left
+/// language. The swap is needed because Qt does not mirror a layout's margins.
 QMargins directionalMargins(int start, int top, int end, int bottom);
 
 /// Returns `font` with its size multiplied by `factor` and its weight set to `weight`.

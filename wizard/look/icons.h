@@ -18,8 +18,8 @@ QString iconNameOf(Severity severity);
 /// called from any thread.
 QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &symbolColour);
 
-/// Renders the icon in `colour` and caches the result. `symbolColour` is the colour of the symbol
-/// inside a filled state icon. `size` is in device-independent pixels.
+/// Renders the icon `name` in `colour` and caches the pixmap. `symbolColour` replaces the white
+/// parts of the SVG file, such as a check mark. `size` is in device-independent pixels.
 QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symbolColour,
                    QSize size, qreal devicePixelRatio);
 

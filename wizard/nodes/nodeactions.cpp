@@ -40,8 +40,8 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
                                  [this] { paste(); }))
 {
     m_addByRangeAction->setObjectName(u"addByRange"_s);
-    // Set the icon text explicitly, because a tool button otherwise strips the mnemonic and the
-    // ellipsis from the action's text.
+    // Tool buttons display QAction::iconText(), which by default omits the "&" mnemonic and the
+    // trailing "...". Set the icon text explicitly to keep both.
     for (QAction *textAction : {m_addNodeAction, m_addByRangeAction})
         textAction->setIconText(textAction->text());
     createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
@@ -205,9 +205,9 @@ void NodeActions::toggleRole(int row, NodeColumn column)
     if (!role)
         return;
     const QList<int> rows = rowsAffectedByEdit(row);
-    const bool hasRole = !m_session.plan().nodes[row].roles.testFlag(*role);
+    const bool shouldEnableRole = !m_session.plan().nodes[row].roles.testFlag(*role);
     m_session.update(undoTextFor(rows),
-                     [&](ClusterPlan &plan) { setRole(plan, rows, *role, hasRole); });
+                     [&](ClusterPlan &plan) { setRole(plan, rows, *role, shouldEnableRole); });
 }
 
 QList<int> NodeActions::rowsAffectedByEdit(int row) const

@@ -34,15 +34,17 @@ public:
 
     /// Appends `nodes` to the plan and selects their rows.
     void addNodes(const QList<NodePlan> &nodes);
-    /// Fills the current column of the selected rows, starting from the first selected row. Names,
-    /// addresses and numbers are incremented unless `copyWithoutIncrement` is true.
+    /// Fills the current column downwards through the selected rows, as a spreadsheet does: "das1"
+    /// continues as "das2", "das3". If `copyWithoutIncrement` is true, every row gets the first
+    /// value.
     void fillDown(bool copyWithoutIncrement);
     void applyPastedNodes(const QList<PastedNode> &nodes);
     void updateEnabledState();
 
 signals:
-    /// Emitted when the user pastes several cells, or a value that is invalid for the current cell.
-    /// The plan is still unchanged; the connected slot asks the user how to apply the rows.
+    /// Emitted when the pasted text cannot go straight into the current cell, because it has
+    /// several cells or is invalid there. The connected slot shows a preview before the plan
+    /// changes.
     void rowsPasted(const QList<QStringList> &cells);
 
 private:

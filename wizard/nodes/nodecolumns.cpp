@@ -11,13 +11,13 @@ namespace das {
 namespace {
 
 struct ColumnInfo {
-    /// The plan file's key for the node setting in this column, such as "port". Empty for the HTTPS
-    /// column, whose value is computed.
+    /// The key under which the plan file stores this column's value, such as "port". Empty for the
+    /// HTTPS port column, because that port is computed and not stored.
     QLatin1StringView key;
     /// A typical long value, used to size the column.
     const char *sampleText = "";
-    /// The untranslated column header. If null, the header and the help text are taken from the
-    /// node setting that `key` names.
+    /// The untranslated column header. If null, the column uses the label and help text that
+    /// model/plan/settings.cpp defines for `key`.
     const char *title = nullptr;
     const char *help = nullptr;
     std::optional<Role> role = std::nullopt;
@@ -57,8 +57,8 @@ const ColumnInfo &columnInfo(NodeColumn column)
     return kColumnInfos.at(static_cast<std::size_t>(column));
 }
 
-/// Returns the description (label, help text and accessor) of the node setting in `column`. Returns
-/// nullptr for the role columns and the computed HTTPS column.
+/// Returns the Setting (label, help text and accessor) that `column` edits. Returns nullptr for the
+/// role check box columns and for the read-only HTTPS port column.
 const Setting *settingForColumn(NodeColumn column)
 {
     const std::span<const Setting> settings = settingsOf(NodePlan());

@@ -44,25 +44,24 @@ QList<NodeColumn> columnsInSet(NodeColumnSet columnSet);
 QString columnTitle(NodeColumn column);
 /// Returns the translated help text of the column.
 QString columnHelp(NodeColumn column);
-/// Returns the key under which the plan file stores the column's value for a node, such as "port".
-/// All four role columns return "roles", and the computed HTTPS column returns an empty string.
+/// Returns the key under which the plan file stores the column's value, such as "port" or "roles".
+/// Returns an empty string for the HTTPS port column, which is not stored.
 QString columnKey(NodeColumn column);
 /// Returns a typical long value that is used to size the column, or an empty string if the title
 /// determines the width.
 QString columnSampleText(NodeColumn column);
-/// Returns the column whose translated title, English title or key in the plan file (such as
-/// "portOffset") is `name`, ignoring case. Role columns match by title only. Returns std::nullopt
-/// if no column matches.
+/// Returns the column called `name`, or std::nullopt if there is none. Ignoring case, `name` may be
+/// the translated title, the English title or a key of the plan file such as "portOffset". The key
+/// "roles" matches no column, because four columns share it.
 std::optional<NodeColumn> columnNamed(QStringView name);
 /// Returns the role that the column's check box represents, or std::nullopt for other columns.
 std::optional<Role> roleOf(NodeColumn column);
 bool isNumberColumn(NodeColumn column);
-/// Returns whether the column holds a name or path that is incremented when several rows are
-/// filled at once.
+/// Returns true if the column holds a node ID, a host name, a database name or a folder.
 bool isNameOrPathColumn(NodeColumn column);
 
-/// Returns the text of the node's cell. A role column yields "yes" or an empty string, and the
-/// computed HTTPS column yields an empty string.
+/// Returns the text of the cell for `node` in `column`. A checked role check box yields "yes". An
+/// unchecked box and the computed HTTPS port yield an empty string.
 QString cellText(const NodePlan &node, NodeColumn column);
 /// Parses `text` and stores the value in `node`. Returns std::nullopt on success. If the text is
 /// invalid or the column is read-only, returns an error message and leaves `node` unchanged.

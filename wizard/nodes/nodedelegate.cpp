@@ -18,8 +18,7 @@ namespace das {
 namespace {
 
 constexpr int kFocusFrameWidth = 2;
-/// The width and height of the coordinate system in which the check mark's points are given. The
-/// points match those of resources/icons/ok.svg.
+/// The check mark is drawn on a 16 x 16 grid, like the one in resources/icons/ok.svg.
 constexpr qreal kCheckMarkGridSize = 16;
 
 std::optional<Severity> severityOf(const QModelIndex &index)
@@ -138,8 +137,8 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const int margin = Grid(cellOption.font).lines(1.0 / 3) + 1;
     QRect rect = cellOption.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    // An issue about a node's roles tints all four role cells. Show the issue icon only once, in
-    // the Dashboard cell.
+    // All four role columns report the same issue, so draw the issue icon only in the last of them,
+    // the Dashboard column.
     const std::optional<Role> role = roleOf(column);
     if (severity && (!role || column == NodeColumn::Dashboard))
         rect = paintIssueIcon(painter, cellOption, *severity, rect);
@@ -168,7 +167,8 @@ QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
     lineEdit->setAccessibleName(columnTitle(column));
     lineEdit->setAutoFillBackground(true);
     if (isNumberColumn(column)) {
-        // Accept numbers that are out of range, so that validation can explain the valid range.
+        // Let the user type any number of up to six digits. If the number is out of range, the
+        // plan's validation then shows a message with the allowed range.
         static const QRegularExpression digitsPattern(u"[0-9]{0,6}"_s);
         lineEdit->setValidator(new QRegularExpressionValidator(digitsPattern, lineEdit));
         lineEdit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -215,7 +215,7 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
         break;
     }
     case QEvent::MouseButtonDblClick:
-        return true; // Ignore the double click: each mouse release toggles the box.
+        return true; // A double click already toggles the check box through its releases.
     case QEvent::KeyPress:
         if (static_cast<const QKeyEvent *>(event)->key() != Qt::Key_Space)
             return false;

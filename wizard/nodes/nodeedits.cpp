@@ -22,15 +22,16 @@ void renameNode(ClusterPlan &plan, int row, const QString &id)
     node.id = id;
 }
 
-/// Renames the nodes in `rows` to a numbered series that starts with `firstId`. Generated IDs skip
-/// the IDs of other nodes.
+/// Gives the nodes in `rows` consecutive IDs, such as "das1", "das2", "das3" if `firstId` is
+/// "das1". After the first ID, an ID that another node already has is skipped.
 void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QString &firstId)
 {
     QStringList unselectedNodeIds;
     for (int row = 0; row < plan.nodes.size(); ++row)
         if (!rows.contains(row))
             unselectedNodeIds.append(plan.nodes[row].id);
-    // The first ID is used as typed even if it is a duplicate, which validation then reports.
+    // Keep `firstId` as the user typed it. If it is a duplicate, the plan's validation reports
+    // that.
     QStringList newNodeIds{firstId};
     for (int increment = 1; newNodeIds.size() < rows.size(); ++increment)
         if (const QString id = incrementedName(firstId, increment);
@@ -40,9 +41,9 @@ void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QStrin
         renameNode(plan, rows[i], newNodeIds[i]);
 }
 
-/// Returns the name that `row` gets when the user fills a column downwards with `text`, the name in
-/// `firstRow`. A node ID in `text` is replaced: "db_node1" becomes "db_node2". If `text` contains
-/// no node ID, its number is increased by `increment`.
+/// Returns the value for `row` when the user fills a column downwards from `firstRow`, whose value
+/// is `text`. For the nodes "node1" and "node2", "db_node1" becomes "db_node2". If `text` contains
+/// no node ID, the number in `text` is increased by `increment`.
 QString nextNameInSeries(const ClusterPlan &plan, int firstRow, int row, NodeColumn column,
                          const QString &text, int increment)
 {
@@ -82,19 +83,19 @@ void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
 {
     if (rows.isEmpty())
         return;
-    const QString first = cellText(plan.nodes[rows.first()], column);
+    const QString firstCellText = cellText(plan.nodes[rows.first()], column);
     if (column == NodeColumn::Id && !copyWithoutIncrement) {
-        renameNodesInSeries(plan, rows, first);
+        renameNodesInSeries(plan, rows, firstCellText);
         return;
     }
     for (int i = 1; i < rows.size(); ++i) {
-        QString text = first;
+        QString text = firstCellText;
         if (!copyWithoutIncrement && isNameOrPathColumn(column))
-            text = nextNameInSeries(plan, rows.first(), rows[i], column, first, i);
+            text = nextNameInSeries(plan, rows.first(), rows[i], column, firstCellText, i);
         else if (!copyWithoutIncrement && column == NodeColumn::Address)
-            text = incrementedAddress(first, i);
+            text = incrementedAddress(firstCellText, i);
         else if (!copyWithoutIncrement && isNumberColumn(column))
-            text = QString::number(first.toInt() + i);
+            text = QString::number(firstCellText.toInt() + i);
         if (column == NodeColumn::Id)
             renameNode(plan, rows[i], text);
         else
@@ -129,7 +130,7 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         fillNamesFromTemplate(plan, originalNode, copy);
         freePorts.assignPorts(copy);
         addedRows.append(rows.last() + 1 + static_cast<int>(addedRows.size()));
-        // Insert the copy now, so that the next copy does not reuse its names.
+        // Add this copy to the plan now, so that the next copy sees which names are taken.
         plan.nodes.insert(addedRows.last(), copy);
     }
     return addedRows;
@@ -143,8 +144,8 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
 
 void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
-    // boundaryRow is the row that cannot move: first the row at the edge of the table, then each
-    // selected row that is stuck behind it.
+    // Selected rows that form a block at the edge of the table cannot move. The loop skips them by
+    // comparing each row with boundaryRow, which advances from the edge inwards.
     qsizetype boundaryRow = direction < 0 ? 0 : plan.nodes.size() - 1;
     for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
         if (row != boundaryRow)
@@ -182,7 +183,7 @@ QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfil
         fillNamesFromTemplate(planWithNewNodes, templateNode, node);
         freePorts.assignPorts(node);
         planWithNewNodes.nodes.append(node);
-        templateNode = node; // The next node continues this node's numbering.
+        templateNode = node; // Derive the next node's name from this node's name.
     }
     return planWithNewNodes.nodes.sliced(plan.nodes.size());
 }

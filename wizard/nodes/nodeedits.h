@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// Sets `column` to `text` in all `rows`. A column of names or paths gets a series instead, such as
-/// "das1", "das2", "das3". Invalid text is ignored.
+/// Sets `column` to `text` in all `rows`. Names and paths are numbered from row to row, so "das1"
+/// yields "das1", "das2", "das3". Text that is invalid for the column is ignored.
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
 void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are
@@ -20,8 +20,8 @@ void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole)
 void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
               bool copyWithoutIncrement);
 
-/// Inserts a node modelled on the node in `row` directly below that row, and returns the new row.
-/// If `row` is out of range, the new node is modelled on the last node and appended.
+/// Inserts a new node below `row` and returns the new node's row. The new node gets the roles of
+/// the node in `row` and continues its numbering. If `row` is out of range, the last row is used.
 int addNode(ClusterPlan &plan, const ProductProfile *profile, int row);
 /// Inserts copies of the nodes in `rows` below the last of these rows, and returns the new rows.
 /// Each copy keeps the address of its original, but gets a new name and free ports.
@@ -31,19 +31,21 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows);
 /// the edge of the table do not move.
 void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction);
 
-/// The input of the "Add by range" popover, with all range patterns expanded.
+/// The values that the user entered to add several nodes at once. Ranges such as "das[1-3]" are
+/// already expanded to lists.
 struct RangeRequest {
     QStringList addresses;
-    /// The IDs of the new nodes. If empty, IDs come from the host names or are numbered.
+    /// The IDs of the new nodes. If the list is empty, each ID is generated: "das1" for the host
+    /// name "das1.example.org", or the next free numbered ID if there is no host name.
     QStringList names;
-    /// The host names of the new nodes. If empty, the names are modelled on an existing node's.
+    /// The host names of the new nodes. If the list is empty, host names are generated.
     QStringList hostNames;
     Roles roles;
 };
 /// Returns the nodes that `request` describes, without adding them to the plan.
 ///
-/// Each list of the request holds either one value per node or a single value for all nodes; a
-/// single name is incremented. Missing values follow the pattern of templateNodeFor().
+/// Each list in `request` holds one value per node, or one value for all nodes. A single name is
+/// numbered: "das1", "das2". Missing values are derived from an existing node.
 QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfile *profile,
                                     const RangeRequest &request);
 

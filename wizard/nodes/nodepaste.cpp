@@ -65,8 +65,8 @@ bool looksLikeYesOrNo(const QString &cell)
     return !isInteger && !setCellText(scratchNode, NodeColumn::Receiver, cell);
 }
 
-/// Guesses from its cells which node property a pasted column contains. A column of yes/no values
-/// is assigned the first role in `unassignedRoleColumns`, which is then removed from that list.
+/// Guesses what a pasted column contains, such as addresses or ports, by looking at its cells. A
+/// column of yes/no values takes the first role out of `unassignedRoleColumns`.
 PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, qsizetype column,
                              QList<NodeColumn> &unassignedRoleColumns)
 {
@@ -119,7 +119,8 @@ QList<PasteTarget> guessPasteTargets(const ClusterPlan &plan, const PastedTable 
     return targets;
 }
 
-/// Converts pasted rows to nodes one by one, and tracks which nodes and IDs earlier rows have used.
+/// Converts pasted spreadsheet rows to nodes. It remembers the earlier rows, so that two rows never
+/// produce the same node.
 class PastedRowConverter {
 public:
     PastedRowConverter(const ClusterPlan &plan, const PastedTable &paste)
@@ -176,7 +177,8 @@ private:
         return {};
     }
 
-    /// Returns the index of the node that a row updates, or the node count if the row adds a node.
+    /// Returns the index of the existing node that the pasted row overwrites. Returns the number of
+    /// nodes if the row must be appended as a new node.
     qsizetype destinationNodeIndex(const NodePlan &nodeFromRow) const
     {
         if (!m_pastedTable.updatesExistingNodes)
@@ -199,8 +201,10 @@ private:
 
     void fillMissingValues(NodePlan &node) const
     {
-        static const QRegularExpression digits(u"\\d+\\z"_s);
-        const auto withoutTrailingDigits = [](QString id) { return id.remove(digits).toLower(); };
+        static const QRegularExpression trailingDigitsPattern(u"\\d+\\z"_s);
+        const auto withoutTrailingDigits = [](QString id) {
+            return id.remove(trailingDigitsPattern).toLower();
+        };
         const auto hasSameBaseName = [&](const NodePlan &other) {
             return withoutTrailingDigits(other.id) == withoutTrailingDigits(node.id);
         };
@@ -230,12 +234,12 @@ private:
     bool m_hasNodesWithoutAddress = false;
 };
 
-/// Assigns ports that are free on the node's host to new nodes and to nodes that had no address.
-/// Ports that were pasted are not changed.
+/// Chooses unused ports for the pasted nodes that are new or have just received their first
+/// address. Ports that the user pasted are kept.
 void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile,
                      const PastedTable &paste, QList<PastedNode> &pastedNodes)
 {
-    ClusterPlan planWithFinalPorts = plan;
+    ClusterPlan planWithoutPendingNodes = plan;
     QList<PastedNode *> nodesNeedingPorts;
     QSet<qsizetype> nodeIndexesNeedingPorts;
     for (PastedNode &pastedNode : pastedNodes) {
@@ -246,25 +250,25 @@ void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile,
             nodesNeedingPorts.append(&pastedNode);
             nodeIndexesNeedingPorts.insert(pastedNode.index);
         } else {
-            planWithFinalPorts.nodes[pastedNode.index] = pastedNode.node;
+            planWithoutPendingNodes.nodes[pastedNode.index] = pastedNode.node;
         }
     }
     QSet<QString> occupiedAddresses;
-    for (qsizetype i = planWithFinalPorts.nodes.size() - 1; i >= 0; --i) {
+    for (qsizetype i = planWithoutPendingNodes.nodes.size() - 1; i >= 0; --i) {
         if (nodeIndexesNeedingPorts.contains(i))
-            planWithFinalPorts.nodes.removeAt(i);
+            planWithoutPendingNodes.nodes.removeAt(i);
         else
-            occupiedAddresses.insert(planWithFinalPorts.nodes[i].ip);
+            occupiedAddresses.insert(planWithoutPendingNodes.nodes[i].ip);
     }
-    FreePorts ports(planWithFinalPorts, profile);
+    FreePorts freePorts(planWithoutPendingNodes, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
-        ports.assignPorts(nodeWithFreePorts);
+        freePorts.assignPorts(nodeWithFreePorts);
         const bool keepsExistingPorts = !occupiedAddresses.contains(nodeWithFreePorts.ip) &&
                                         pastedNode->index < plan.nodes.size();
         occupiedAddresses.insert(nodeWithFreePorts.ip);
         if (keepsExistingPorts)
-            continue; // An existing node that is alone on its host needs no new ports.
+            continue; // No other node uses this address, so the node's ports cannot conflict.
         if (!paste.hasColumn(NodeColumn::Port))
             pastedNode->node.port = nodeWithFreePorts.port;
         if (!paste.hasColumn(NodeColumn::Offset))
@@ -354,8 +358,8 @@ PastedTable analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
     }
     if (!paste.hasTitleRow)
         paste.targets = guessPasteTargets(plan, paste);
-    // Decide whether the pasted rows update existing nodes or add new ones. They update nodes if
-    // they include node names, if there is one row per node, or if a node still lacks an address.
+    // By default, the pasted rows overwrite existing nodes if the rows contain node names, if there
+    // are as many rows as nodes, or if some node has no address yet. Otherwise, they are appended.
     paste.updatesExistingNodes =
         paste.hasColumn(NodeColumn::Id) || paste.rows.size() == plan.nodes.size() ||
         std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });

@@ -19,8 +19,9 @@ namespace das {
 /// the text has no tab, and may be quoted as in CSV. Empty rows are dropped.
 QList<QStringList> parseClipboardCells(const QString &text);
 
-/// The destination of a pasted column: either one column of the node table, or the node's roles
-/// written as a list ("receiver, indexer"). A default-constructed target skips the column.
+/// Specifies where the values of a pasted spreadsheet column go. They fill one column of the node
+/// table, or they set the node's roles from text such as "receiver, indexer". A default-constructed
+/// PasteTarget means that the pasted column is ignored.
 struct PasteTarget {
     std::optional<NodeColumn> column = std::nullopt;
     bool isRoleList = false;
@@ -34,7 +35,7 @@ std::optional<Roles> parseRoles(const QString &text);
 const QList<PasteTarget> &allPasteTargets();
 QString pasteTargetTitle(const PasteTarget &target);
 
-/// The pasted rows, together with the settings that control how they become nodes.
+/// The spreadsheet rows that the user pasted, and the user's choices for turning them into nodes.
 struct PastedTable {
     /// The header of each pasted column: the text of the title row, or a label such as "column 1".
     QStringList titles;
@@ -63,9 +64,9 @@ struct PastedNode {
 };
 /// Returns the node that each pasted row would produce, without changing the plan.
 ///
-/// If the paste may update existing nodes, a row with a name updates the node of that name. Rows
-/// without a name fill the nodes that have no address in order, or all nodes if each has an
-/// address. The missing values of a new node are derived from its name and from the other nodes.
+/// If `updatesExistingNodes` is set, a row that has a name overwrites the node with that name. Rows
+/// without a name overwrite the nodes that have no address yet, from top to bottom. If all nodes
+/// have an address, such rows may overwrite any node. Values that a new node lacks are generated.
 QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
                                      const PastedTable &paste);
 /// Updates or appends `nodes` in the plan, except for skipped rows. Returns the affected rows.

@@ -30,12 +30,12 @@ namespace das {
 
 namespace {
 
-const QStringList kHostNameTestNames{u"hosts"_s};
+const QStringList kHostLookupTestIds{u"hosts"_s};
 const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
 /// The index of the Advanced tab, which follows the two tabs of the node table.
 constexpr int kAdvancedTabIndex = 2;
 
-QToolButton *addToolButton(QLayout *tools, QAction *action, bool showsText)
+QToolButton *addToolButton(QLayout *toolLayout, QAction *action, bool showsText)
 {
     auto *button = new QToolButton;
     button->setObjectName(action->objectName() + u"Button"_s);
@@ -44,7 +44,7 @@ QToolButton *addToolButton(QLayout *tools, QAction *action, bool showsText)
     button->setFocusPolicy(Qt::TabFocus);
     button->setToolButtonStyle(showsText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     button->setAccessibleName(withoutMnemonic(action->text()));
-    tools->addWidget(button);
+    toolLayout->addWidget(button);
     return button;
 }
 
@@ -58,8 +58,8 @@ NodesPage::NodesPage(PlanSession &session)
       m_actions(new NodeActions(session, *m_model, *m_table)),
       m_tabs(newTabBar(u"nodesViewTabs"_s, tr("View"),
                        {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
-      // List the issues of the deployment pattern (such as "minimum high availability") too,
-      // because the user fixes a wrong node count for that pattern on this page.
+      // Include the issues under "pattern", such as too few nodes for a high-availability cluster,
+      // because the user adds and removes nodes on this page.
       m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
       m_rangePopover(new AddRangePopover(session, this)),
       m_connectionTests(ConnectionTests::of(session))
@@ -72,8 +72,9 @@ NodesPage::NodesPage(PlanSession &session)
     body()->addWidget(m_issueStrip);
     buildEmptyState();
     connect(m_tabs, &QTabBar::currentChanged, this, &NodesPage::showTab);
-    connect(m_table, &NodeTable::columnSetChanged, this,
-            [this](NodeColumnSet view) { m_tabs->setCurrentIndex(static_cast<int>(view)); });
+    connect(m_table, &NodeTable::columnSetChanged, this, [this](NodeColumnSet columnSet) {
+        m_tabs->setCurrentIndex(static_cast<int>(columnSet));
+    });
     connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
     connect(&m_connectionTests, &ConnectionTests::changed, this,
             &NodesPage::showHostNameTestResults);
@@ -138,8 +139,8 @@ void NodesPage::load(const ClusterPlan &plan)
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_actions->updateEnabledState();
     m_advancedForm->load(plan);
-    // Show the option to save the event processor's state only if this product version supports it
-    // in high-availability mode (facts: event processing, state).
+    // Some DAS versions cannot save the event processor's state in a high-availability cluster, so
+    // hide that option for them (facts: event processing, state).
     const ProductProfile *profile = session().profile();
     m_statePersistenceRow->setVisible(profile != nullptr && profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
@@ -159,19 +160,19 @@ QWidget *NodesPage::buildToolRow()
 {
     const Grid grid(this);
     auto *row = new ToolRow;
-    auto *tools = newLayout<QHBoxLayout>(row, 0);
-    m_addNodeButton = addToolButton(tools, m_actions->addNodeAction(), true);
-    tools->addSpacing(grid.lines(1.0 / 6));
-    m_addByRangeButton = addToolButton(tools, m_actions->addByRangeAction(), true);
-    tools->addSpacing(grid.lines(1.0 / 6));
-    tools->addWidget(newSeparator());
-    tools->addSpacing(grid.lines(1.0 / 6));
+    auto *toolLayout = newLayout<QHBoxLayout>(row, 0);
+    m_addNodeButton = addToolButton(toolLayout, m_actions->addNodeAction(), true);
+    toolLayout->addSpacing(grid.lines(1.0 / 6));
+    m_addByRangeButton = addToolButton(toolLayout, m_actions->addByRangeAction(), true);
+    toolLayout->addSpacing(grid.lines(1.0 / 6));
+    toolLayout->addWidget(newSeparator());
+    toolLayout->addSpacing(grid.lines(1.0 / 6));
     for (QAction *action : m_actions->selectedRowActions())
-        addToolButton(tools, action, false);
-    QToolButton *fillButton = addToolButton(tools, m_actions->fillSeriesAction(), false);
-    // Handle the Fill button's clicks here instead of in its action, so that Ctrl+click can copy
-    // values without incrementing them. The action cannot detect Ctrl+click, because Ctrl is also
-    // held down for its shortcut, Ctrl+D.
+        addToolButton(toolLayout, action, false);
+    QToolButton *fillButton = addToolButton(toolLayout, m_actions->fillSeriesAction(), false);
+    // Ctrl+click on the Fill button copies values without incrementing them. Check for Ctrl here
+    // and not in the QAction, because Ctrl is also down when the shortcut Ctrl+D triggers the
+    // action.
     disconnect(fillButton, nullptr, m_actions->fillSeriesAction(), nullptr);
     connect(fillButton, &QToolButton::clicked, this, [this] {
         m_actions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
@@ -180,9 +181,9 @@ QWidget *NodesPage::buildToolRow()
     m_connectionTestButton->setText(tr("Test host names"));
     m_connectionTestButton->setFocusPolicy(Qt::TabFocus);
     connect(m_connectionTestButton, &QToolButton::clicked, this, &NodesPage::testConnections);
-    tools->addWidget(m_connectionTestButton);
-    tools->addStretch();
-    tools->addWidget(m_tabs, 0, Qt::AlignBottom);
+    toolLayout->addWidget(m_connectionTestButton);
+    toolLayout->addStretch();
+    toolLayout->addWidget(m_tabs, 0, Qt::AlignBottom);
     row->setCollapsibleButtons({m_connectionTestButton, m_addByRangeButton, m_addNodeButton});
     return row;
 }
@@ -270,12 +271,12 @@ void NodesPage::updateTabIcons()
     }
 }
 
-/// Shows the results of the host name test. A name that this computer cannot resolve is only a
-/// hint, because the nodes may be able to resolve it.
+/// Lists the host names that failed the DNS lookup on this computer. They are shown as hints and
+/// not as errors, because the nodes may still be able to resolve them.
 void NodesPage::showHostNameTestResults()
 {
     QList<Issue> issues;
-    for (const ProbeReport &report : m_connectionTests.reports(kHostNameTestNames)) {
+    for (const ProbeReport &report : m_connectionTests.reports(kHostLookupTestIds)) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
         issues.append({.id = u"name-test"_s,
@@ -285,7 +286,7 @@ void NodesPage::showHostNameTestResults()
                        .fix = {.label = report.hint}});
     }
     m_issueStrip->setExtraIssues(issues);
-    const ConnectionCounts counts = m_connectionTests.counts(kHostNameTestNames);
+    const ConnectionCounts counts = m_connectionTests.counts(kHostLookupTestIds);
     m_connectionTestButton->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
     const QString state = progressText(counts, counts.targets - counts.running, counts.targets,
                                        tr("Nothing was changed."));
@@ -297,7 +298,7 @@ void NodesPage::showHostNameTestResults()
 
 void NodesPage::testConnections()
 {
-    m_connectionTests.start(kHostNameTestNames);
+    m_connectionTests.start(kHostLookupTestIds);
 }
 
 void NodesPage::openPastePopover(const QList<QStringList> &cells)

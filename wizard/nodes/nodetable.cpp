@@ -20,8 +20,8 @@ namespace {
 
 bool reservesIconSpace(NodeColumn column)
 {
-    // Only the address and port columns are widened for an issue icon. In the other columns, the
-    // icon takes its space from the text.
+    // Reserve room for an issue icon only in the address and port columns. In other columns, the
+    // text is elided to make room for the icon.
     return column == NodeColumn::Address || column == NodeColumn::Port;
 }
 
@@ -223,7 +223,7 @@ void NodeTable::buildHeaders()
 
 void NodeTable::handleRowDrag(int /*logicalIndex*/, int from, int to)
 {
-    // Move the dragged header section back. The receiver of rowDragged() reorders the plan's nodes,
+    // Undo the move that QHeaderView has just made. rowDragged() reorders the nodes in the model,
     // so the row would otherwise move twice.
     {
         const QSignalBlocker blocker(verticalHeader());
@@ -246,8 +246,7 @@ void NodeTable::updateMetrics()
 
 void NodeTable::applyPalette()
 {
-    // QHeaderView fills the area below the last row with the Window colour. Make it match the
-    // table.
+    // Give the empty part of the row header, below the last row, the table's background colour.
     QPalette rowHeaderPalette = QApplication::palette();
     rowHeaderPalette.setColor(QPalette::Window,
                               rowHeaderPalette.color(QPalette::Active, QPalette::Base));

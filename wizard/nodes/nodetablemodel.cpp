@@ -23,9 +23,10 @@ bool isSubsequence(const QList<NodePlan> &subsequence, const QList<NodePlan> &fu
     return matchedCount == subsequence.size();
 }
 
-/// Finds the run of nodes that starts at `row` in `longerList` and is absent from `shorterList`,
-/// and returns the index after that run. Returns `row` if both lists have the same node there.
-int endOfUnmatchedRun(const QList<NodePlan> &longerList, const QList<NodePlan> &shorterList,
+/// Returns the index in `longerList`, at or after `row`, at which the node `shorterList[row]`
+/// appears. Returns the size of `longerList` if there is no such node. The nodes from `row` up to
+/// that index form one block of inserted or removed rows.
+int findNextCommonRow(const QList<NodePlan> &longerList, const QList<NodePlan> &shorterList,
                       int row)
 {
     const qsizetype nextCommonRow =
@@ -82,7 +83,7 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole:
     case Qt::EditRole:
-        return textOf(index);
+        return displayTextAt(index);
     case Qt::CheckStateRole:
         if (const std::optional<Role> nodeRole = roleOf(column))
             return m_nodes[index.row()].roles.testFlag(*nodeRole) ? Qt::Checked : Qt::Unchecked;
@@ -93,7 +94,8 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
         if (issue != nullptr)
             return issue->detail.isEmpty() ? issue->message
                                            : issue->message + u'\n' + issue->detail;
-        return isNameOrPathColumn(column) && column != NodeColumn::Id ? textOf(index) : QVariant();
+        return isNameOrPathColumn(column) && column != NodeColumn::Id ? displayTextAt(index)
+                                                                      : QVariant();
     case Qt::AccessibleTextRole:
         return accessibleText(index);
     case Qt::AccessibleDescriptionRole:
@@ -220,7 +222,7 @@ void NodeTableModel::syncNodes(const QList<NodePlan> &nodes)
 void NodeTableModel::insertAddedNodes(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < nodes.size(); ++row) {
-        if (const int end = endOfUnmatchedRun(nodes, m_nodes, row); end > row) {
+        if (const int end = findNextCommonRow(nodes, m_nodes, row); end > row) {
             beginInsertRows({}, row, end - 1);
             m_nodes = nodes.first(end) + m_nodes.sliced(row);
             endInsertRows();
@@ -231,7 +233,7 @@ void NodeTableModel::insertAddedNodes(const QList<NodePlan> &nodes)
 void NodeTableModel::removeDeletedNodes(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < m_nodes.size(); ++row) {
-        if (const int end = endOfUnmatchedRun(m_nodes, nodes, row); end > row) {
+        if (const int end = findNextCommonRow(m_nodes, nodes, row); end > row) {
             beginRemoveRows({}, row, end - 1);
             m_nodes.remove(row, end - row);
             endRemoveRows();
@@ -300,17 +302,17 @@ const Issue *NodeTableModel::issueAt(const QModelIndex &index) const
     return cellIssue == m_issueByCell.constEnd() ? nullptr : &*cellIssue;
 }
 
-QVariant NodeTableModel::textOf(const QModelIndex &index) const
+QVariant NodeTableModel::displayTextAt(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
     if (roleOf(column))
         return {};
-    return column == NodeColumn::Https ? httpsPort(index.row())
+    return column == NodeColumn::Https ? httpsPortText(index.row())
                                        : cellText(m_nodes[index.row()], column);
 }
 
-/// Returns whether the cell holds a value that was generated from the node's name and address. Such
-/// a value is updated automatically until the user overrides it.
+/// Returns true if the cell's value was generated from the node's name and address, and is
+/// regenerated when they change. Returns false once the user has typed a different value.
 bool NodeTableModel::holdsGeneratedValue(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
@@ -329,11 +331,11 @@ QVariant NodeTableModel::accessibleText(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
     if (!roleOf(column))
-        return textOf(index);
+        return displayTextAt(index);
     return tr("%1 of %2").arg(columnTitle(column), m_nodes[index.row()].id);
 }
 
-QString NodeTableModel::httpsPort(int row) const
+QString NodeTableModel::httpsPortText(int row) const
 {
     const ProductProfile *profile = m_session.profile();
     if (profile == nullptr)

@@ -8,7 +8,8 @@
 
 namespace das {
 
-/// Presents the nodes of the session's plan as a table, including the issue of each cell.
+/// A table model with one row for each node of the plan being edited. It also provides the
+/// validation issue of each cell.
 ///
 /// When the plan changes, the model emits the most specific change signals possible instead of
 /// resetting, so that views keep their selection and current cell.
@@ -32,8 +33,9 @@ public:
 
     QModelIndex cell(int row, NodeColumn column) const;
     static NodeColumn columnAt(int column) { return static_cast<NodeColumn>(column); }
-    /// Returns the cell for a plan key such as "nodes/1/port", or the node's ID cell if no column
-    /// matches. Returns an invalid index if the key does not refer to an existing node.
+    /// Returns the cell that shows the setting at the path `planKey`, such as "nodes/1/port".
+    /// Returns the node's ID cell if no column shows that setting, or an invalid index if there is
+    /// no such node.
     QModelIndex cellForKey(const QString &planKey) const;
     /// Returns the highest severity among the cells of `columnSet`, or std::nullopt if none has an
     /// issue.
@@ -50,10 +52,10 @@ private:
     void updateChangedRows(const QList<NodePlan> &nodes);
     void syncIssues();
     const Issue *issueAt(const QModelIndex &index) const;
-    QVariant textOf(const QModelIndex &index) const;
+    QVariant displayTextAt(const QModelIndex &index) const;
     bool holdsGeneratedValue(const QModelIndex &index) const;
     QVariant accessibleText(const QModelIndex &index) const;
-    QString httpsPort(int row) const;
+    QString httpsPortText(int row) const;
 
     PlanSession &m_session;
     QList<NodePlan> m_nodes;

@@ -21,8 +21,7 @@ namespace das {
 
 namespace {
 
-/// The maximum number of visible rows in the preview, including the first row, in which the user
-/// chooses what each column contains.
+/// The maximum height of the preview table in rows, including the top row of combo boxes.
 constexpr int kMaxVisibleRows = 9;
 
 void applyMutedTextStyle(QStandardItem &item)
@@ -105,14 +104,14 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
             Qt::QueuedConnection);
     });
     column->addWidget(m_table);
-    column->addLayout(buildUpdateOrAddRow());
+    column->addLayout(buildPasteModeLayout());
     column->addLayout(buildFooter());
 }
 
 void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
     m_pastedTable = analysePaste(m_session.plan(), cells);
-    m_updateOrAddButtons->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
+    m_pasteModeButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
     m_titleLabel->setText(
         tr("Paste %n rows", nullptr, static_cast<int>(m_pastedTable.rows.size())));
     m_explanationLabel->setText(
@@ -126,27 +125,27 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
     m_table->setCurrentIndex(m_model->index(0, 1));
 }
 
-QLayout *PastePopover::buildUpdateOrAddRow()
+QLayout *PastePopover::buildPasteModeLayout()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_updateOrAddRow = new QWidget;
-    auto *updateOrAddLayout = newLayout<QHBoxLayout>(m_updateOrAddRow);
-    m_updateOrAddLabel = new QLabel;
-    updateOrAddLayout->addWidget(m_updateOrAddLabel);
-    m_updateOrAddButtons = new QButtonGroup(this);
+    m_pasteModeWidget = new QWidget;
+    auto *pasteModeLayout = newLayout<QHBoxLayout>(m_pasteModeWidget);
+    m_pasteModeLabel = new QLabel;
+    pasteModeLayout->addWidget(m_pasteModeLabel);
+    m_pasteModeButtonGroup = new QButtonGroup(this);
     const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_updateOrAddButtons->addButton(button, id);
-        updateOrAddLayout->addWidget(button);
+        m_pasteModeButtonGroup->addButton(button, id);
+        pasteModeLayout->addWidget(button);
     };
     addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
     addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_updateOrAddButtons, &QButtonGroup::idClicked, this, [this](int id) {
+    connect(m_pasteModeButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
         m_pastedTable.updatesExistingNodes = id == 1;
         refresh();
     });
-    row->addWidget(m_updateOrAddRow);
+    row->addWidget(m_pasteModeWidget);
     row->addStretch();
     return row;
 }
@@ -247,9 +246,9 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColu
     }
     for (const NodeColumn column : generatedColumns) {
         cells.append(newReadOnlyItem(isRowSkipped ? QString() : cellText(pastedNode.node, column)));
-        const bool isDerived =
+        const bool isGeneratedValue =
             isNew || cells.last()->text() != cellText(existingNodes[pastedNode.index], column);
-        if (isDerived)
+        if (isGeneratedValue)
             applyGeneratedValueStyle(*cells.last());
         else
             applyMutedTextStyle(*cells.last());
@@ -278,9 +277,9 @@ void PastePopover::updateFooter()
     m_acceptButton->setEnabled(addedNodeCount + changedNodeCount > 0);
     m_generatedValuesLabel->setVisible(addedNodeCount > 0);
     const bool hasNodeNameColumn = m_pastedTable.hasColumn(NodeColumn::Id);
-    m_updateOrAddLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
-                                                  : tr("If a node exists:"));
-    m_updateOrAddRow->setVisible(!existingNodes.isEmpty());
+    m_pasteModeLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
+                                                : tr("If a node exists:"));
+    m_pasteModeWidget->setVisible(!existingNodes.isEmpty());
 }
 
 void PastePopover::accept()

@@ -32,7 +32,7 @@ protected:
     void accept() override;
 
 private:
-    QLayout *buildUpdateOrAddRow();
+    QLayout *buildPasteModeLayout();
     QLayout *buildFooter();
     void setColumnTarget(int column, int targetIndex);
     void refresh();
@@ -47,9 +47,9 @@ private:
     QLabel *m_explanationLabel = nullptr;
     QStandardItemModel *m_model;
     PlanTable *m_table;
-    QWidget *m_updateOrAddRow = nullptr;
-    QLabel *m_updateOrAddLabel = nullptr;
-    QButtonGroup *m_updateOrAddButtons = nullptr;
+    QWidget *m_pasteModeWidget = nullptr;
+    QLabel *m_pasteModeLabel = nullptr;
+    QButtonGroup *m_pasteModeButtonGroup = nullptr;
     QLabel *m_generatedValuesLabel = nullptr;
     QPushButton *m_acceptButton = nullptr;
 };

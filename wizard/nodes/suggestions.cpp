@@ -42,14 +42,14 @@ QString toDatabaseIdentifier(QString id)
     return id.remove(invalidCharacters);
 }
 
-/// Replaces `from` with `to` wherever `from` ends a word in `text`. Returns a null string if
-/// nothing was replaced.
+/// Replaces `from` with `to` wherever a word in `text` ends in `from`. For example, replacing
+/// "node1" changes "dasnode1" but not "node10". Returns a null string if nothing was replaced.
 QString withWordEndingReplaced(const QString &text, const QString &from, const QString &to)
 {
-    // A text to replace that is shorter than this must match a whole word. Otherwise, a node ID
-    // such as "a" would match the end of "data".
+    // A search text shorter than this must match a whole word, so that the node ID "a" does not
+    // match the end of "data".
     constexpr qsizetype kMinSuffixLength = 3;
-    const auto isPartOfWord = [&text](qsizetype position) {
+    const auto isAlphanumericAt = [&text](qsizetype position) {
         return position >= 0 && position < text.size() && text[position].isLetterOrNumber();
     };
     QString result;
@@ -57,8 +57,8 @@ QString withWordEndingReplaced(const QString &text, const QString &from, const Q
     qsizetype position = from.isEmpty() ? -1 : text.indexOf(from);
     while (position >= 0) {
         const qsizetype end = position + from.size();
-        if (!isPartOfWord(end) &&
-            (from.size() >= kMinSuffixLength || !isPartOfWord(position - 1))) {
+        if (!isAlphanumericAt(end) &&
+            (from.size() >= kMinSuffixLength || !isAlphanumericAt(position - 1))) {
             result += QStringView(text).sliced(endOfLastMatch, position - endOfLastMatch);
             result += to;
             endOfLastMatch = end;
@@ -68,7 +68,7 @@ QString withWordEndingReplaced(const QString &text, const QString &from, const Q
     return endOfLastMatch == 0 ? QString() : result + text.sliced(endOfLastMatch);
 }
 
-QStringList memberValuesOfNodes(const ClusterPlan &plan, QString NodePlan::*member)
+QStringList collectNodeValues(const ClusterPlan &plan, QString NodePlan::*member)
 {
     QStringList values;
     for (const NodePlan &node : plan.nodes)
@@ -76,9 +76,11 @@ QStringList memberValuesOfNodes(const ClusterPlan &plan, QString NodePlan::*memb
     return values;
 }
 
-/// Returns the installation folder for a new analyzer at `address`: the folder that all existing
-/// analyzers use, because Spark expects one path (facts: spark, different folders). Returns an
-/// empty string if the analyzers use different folders, or if the folder is taken at `address`.
+/// Returns the installation folder that all analyzer nodes share. A new analyzer should use it too,
+/// because Spark expects the same path on every node (facts: spark, different folders).
+///
+/// Returns an empty string if the analyzers use different folders, or if a node at `address`
+/// already uses that folder.
 QString commonAnalyzerFolder(const ClusterPlan &plan, const QString &address)
 {
     const QList<NodePlan> analyzers = plan.nodesWith(Role::Analyzer);
@@ -145,7 +147,7 @@ QString firstUnusedName(const QString &name, const QStringList &usedNames)
 
 QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id)
 {
-    return firstUnusedName(id, memberValuesOfNodes(plan, &NodePlan::id));
+    return firstUnusedName(id, collectNodeValues(plan, &NodePlan::id));
 }
 
 QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId)
@@ -194,14 +196,14 @@ void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode
     }
     if (node.database.isEmpty() && !templateNode.database.isEmpty())
         node.database = firstUnusedName(incrementedName(templateNode.database, 1),
-                                        memberValuesOfNodes(plan, &NodePlan::database));
+                                        collectNodeValues(plan, &NodePlan::database));
     if (node.home.isEmpty())
         // Continue the numbering of the installation folders: /opt/das1 becomes /opt/das2.
         node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
-    // Compute the values that are still empty from the node's ID and address. Do not increment the
-    // template node's host name, because the result could name an unrelated host.
+    // Generate the remaining empty values from the node's ID and address. Host names are never
+    // guessed by counting up ("web1" to "web2"), because that could name an unrelated host.
     fillDerivedValues(plan, node);
 }
 

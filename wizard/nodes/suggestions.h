@@ -29,16 +29,16 @@ QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id);
 /// becomes "dasnode2". Returns a null string if `text` does not contain `fromId`.
 QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId);
 
-/// Returns the node on which a new node with `roles` is modelled: the last node with exactly these
-/// roles, or else the last node. Returns a default-constructed node if the plan has no nodes.
+/// Returns the existing node from which a new node with `roles` should derive its names. That is
+/// the last node with exactly these roles, or else the last node of the plan. Returns an empty
+/// NodePlan if the plan has no nodes.
 NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles);
-/// Returns a new node with the next free ID and with the roles and naming pattern of
-/// `templateNode`, which may be nullptr. The address is left empty, because the next address may
-/// belong to an unrelated host.
+/// Returns a new node that continues the numbering of `templateNode` ("das1" gives "das2") and has
+/// the same roles. `templateNode` may be nullptr. The address is left empty for the user to enter.
 NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
-/// Fills in the empty host names, database name and installation folder of `node`, following the
-/// pattern of `templateNode`. An analyzer gets the folder that the other analyzers share. The ID,
-/// roles and address of `node` must already be set.
+/// Fills in the empty host names, database name and installation folder of `node` by adapting those
+/// of the existing node `templateNode`: "db_node1" becomes "db_node2". A new analyzer reuses the
+/// folder of the other analyzers. The ID, roles and address of `node` must already be set.
 void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node);
 
 } // namespace das

@@ -36,8 +36,8 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
       m_subtitle(std::move(subtitle)),
       m_settingPathPrefixes(std::move(settingPathPrefixes))
 {
-    // Labels would otherwise inherit QWizard's Base background and use the Text colour instead of
-    // WindowText.
+    // Set the background role explicitly. Otherwise, labels would inherit QPalette::Base from
+    // QWizard and be drawn in the text colour of input fields.
     setBackgroundRole(QPalette::Window);
     setAccessibleName(m_heading);
     buildHeader();
@@ -166,19 +166,19 @@ void PlanPage::changeEvent(QEvent *event)
 
 void PlanPage::buildHeader()
 {
-    auto *page = new QVBoxLayout(this);
-    auto *header = new WrappingRow(1);
+    auto *pageLayout = new QVBoxLayout(this);
+    auto *headerLayout = new WrappingRow(1);
     m_headerTextLayout = new QVBoxLayout;
     m_titleLabel = newHeading(m_heading, kTitleFontScale);
     m_headerTextLayout->addWidget(m_titleLabel);
     m_headerTextLayout->addWidget(new SecondaryLabel(m_subtitle));
-    header->addLayout(m_headerTextLayout, 1);
+    headerLayout->addLayout(m_headerTextLayout, 1);
     m_headerButtonLayout = new QHBoxLayout;
-    header->addLayout(m_headerButtonLayout);
-    page->addLayout(header);
+    headerLayout->addLayout(m_headerButtonLayout);
+    pageLayout->addLayout(headerLayout);
     auto *body = new PageBody;
     m_bodyLayout = body->contentLayout();
-    page->addWidget(body, 1);
+    pageLayout->addWidget(body, 1);
 }
 
 void PlanPage::updateMetrics()

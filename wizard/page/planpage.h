@@ -72,10 +72,11 @@ public:
     /// Returns the issues of this page's required fields that the user has not filled in yet.
     QList<Issue> missingValueIssues() const;
 
-    /// Returns true if the page has no errors or missing values and reasonNotReady() is empty.
+    /// Returns true if the user may continue: the page has no errors, no missing values and no
+    /// other reason to block the Next button.
     ///
-    /// The wizard's footer calls this function. Never emit completeChanged(), because QWizard would
-    /// hide and show the whole window.
+    /// Do not emit completeChanged() when the result changes, because QWizard reacts by hiding and
+    /// showing the whole window.
     bool isComplete() const final;
     /// Loads the plan into the widgets and marks the page as visited.
     void initializePage() final;
@@ -98,8 +99,8 @@ public:
     virtual void testConnections();
     /// Scrolls to the button that starts the connection tests and focuses it, if the page has one.
     virtual void focusConnectionTest();
-    /// Moves to the page's next or previous item, such as a file change, when the user presses F8
-    /// or Shift+F8. Returns false to let the wizard go to the next or previous issue instead.
+    /// Called when the user presses F8 or Shift+F8. A page can override it to step through its own
+    /// items, such as changed files. If it returns false, the wizard steps through the issues.
     virtual bool goToNextItem(bool /*forward*/) { return false; }
     /// Returns whether the user must not leave the page right now, for example during a deployment.
     virtual bool blocksNavigation() const { return false; }
@@ -109,7 +110,8 @@ public:
     /// Returns the page's widgets in tab order, including hidden widgets.
     QList<QWidget *> tabStops() const;
 
-    /// Sets the dialogs that the page uses. The wizard calls this function when it adds the page.
+    /// Sets the object through which the page opens file dialogs and message boxes. The wizard
+    /// calls this function when it adds the page.
     void setDialogs(Dialogs &dialogs) { m_dialogs = &dialogs; }
     Dialogs &dialogs() const;
     /// Loads the current plan into the widgets and emits reloaded(). This happens automatically
@@ -128,8 +130,8 @@ signals:
     /// Asks the wizard to open the plan file at `path`. If `path` is empty, the user chooses a
     /// file.
     void openPlanRequested(const QString &path);
-    /// Asks the wizard to replace the current plan with the unsaved `plan`. `onPlanReplaced` is
-    /// called after the replacement; it is not called if the user decides to keep the current plan.
+    /// Asks the wizard to close the current plan and to edit the new, unsaved `plan` instead. The
+    /// wizard then calls `onPlanReplaced`, unless the user chooses to keep the current plan.
     void newPlanRequested(const das::ClusterPlan &plan,
                           const std::function<void()> &onPlanReplaced);
 
@@ -143,15 +145,15 @@ protected:
     /// Returns the layout for the page's content, below the title and subtitle.
     QVBoxLayout *body() const { return m_bodyLayout; }
     /// Returns the layout beside the title, for buttons that apply to the whole page.
-    QHBoxLayout *headerButtons() const { return m_headerButtonLayout; }
-    /// Adds a form that fills the remaining space of `layout`, or of body() if `layout` is nullptr.
-    /// The default focusField() searches this form.
+    QHBoxLayout *headerButtonLayout() const { return m_headerButtonLayout; }
+    /// Adds a form to `layout`, or to the page's main layout if `layout` is nullptr. The form takes
+    /// all remaining space, and focusField() looks for fields in it.
     Form *addForm(QVBoxLayout *layout = nullptr);
     /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
     ConnectionPanel *addConnectionPanel(const ConnectionPanelSetup &setup);
-    /// Creates a list of the validation issues whose setting paths start with one of
-    /// `settingPathPrefixes`, such as "nodes". Activating an issue calls focusField(). The caller
-    /// adds the list to a layout, usually below a table.
+    /// Creates a widget that lists the validation issues of some settings. For example, the prefix
+    /// "nodes" selects the issues of "nodes/1/port". Clicking an issue focuses the affected field.
+    /// The caller must add the widget to a layout.
     IssueStrip *newIssueStrip(const QStringList &settingPathPrefixes, const QString &objectName);
 
     void changeEvent(QEvent *event) override;

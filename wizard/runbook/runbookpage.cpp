@@ -91,7 +91,7 @@ QPushButton *RunbookPage::addHeaderButton(const QString &iconName, const QString
                                           const QString &objectName)
 {
     QPushButton *button = newButton(text, objectName, iconName);
-    headerButtons()->addWidget(button, 0, Qt::AlignBottom);
+    headerButtonLayout()->addWidget(button, 0, Qt::AlignBottom);
     return button;
 }
 

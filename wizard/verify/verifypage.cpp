@@ -72,7 +72,7 @@ VerifyPage::VerifyPage(PlanSession &session)
     m_copy = newButton(tr("Copy &report"), u"copyReportButton"_s, u"copy"_s);
     m_save = newButton(tr("&Save report..."), u"saveReportButton"_s, u"save"_s);
     for (QPushButton *each : {m_copy, m_save})
-        headerButtons()->addWidget(each, 0, Qt::AlignBottom);
+        headerButtonLayout()->addWidget(each, 0, Qt::AlignBottom);
     connect(m_copy, &QPushButton::clicked, this,
             [this] { copyAndSay(reportOf(m_logs->verdicts()), m_copy); });
     connect(m_save, &QPushButton::clicked, this, &VerifyPage::saveReport);

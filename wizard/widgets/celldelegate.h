@@ -7,8 +7,7 @@ namespace das {
 /// Edits table cells with a combo box, a password field or a line edit, depending on the cell's
 /// item data. For a combo box, the model receives the index of the chosen item.
 ///
-/// Text that does not fit is elided and shown in a tool tip. In a PlanTable, paths are elided in
-/// the middle and text with spaces is elided at the end.
+/// Text that does not fit is elided and shown in full in a tool tip.
 class CellDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
@@ -29,7 +28,8 @@ public:
                    const QModelIndex &index) override;
 
 protected:
-    /// Adds a chevron to cells that offer choices, and elides text with spaces at the end.
+    /// Adds a drop-down arrow to cells that are edited with a combo box. Also elides text at the
+    /// end if it contains spaces, because such text is usually a phrase and not a path.
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 };
 

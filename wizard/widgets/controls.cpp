@@ -95,8 +95,8 @@ QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
     tabBar->setExpanding(false);
     for (const QString &tab : tabTitles)
         tabBar->addTab(tab);
-    // Keep all tab titles readable: in a narrow window, the widgets beside the tab bar shrink
-    // instead. This does not apply to a tab bar that is created empty and filled later.
+    // Do not let the tab bar shrink below its size hint, so that the tab titles stay readable in a
+    // narrow window.
     if (!tabTitles.isEmpty())
         tabBar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
     return tabBar;
@@ -129,9 +129,9 @@ void makeScrollAreaFrameless(QScrollArea &area)
 void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,
                const QColor &fillColour, bool isHighlighted)
 {
-    const QColor accent = widget.palette().color(QPalette::Active, QPalette::Highlight);
+    const QColor accentColour = widget.palette().color(QPalette::Active, QPalette::Highlight);
     const QPen borderPen =
-        isHighlighted ? QPen(accent, 2) : QPen(hairlineColour(widget.palette()), 1);
+        isHighlighted ? QPen(accentColour, 2) : QPen(hairlineColour(widget.palette()), 1);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(borderPen);
     painter.setBrush(fillColour);

@@ -25,14 +25,15 @@ namespace das {
 QPushButton *newButton(const QString &text, const QString &objectName,
                        const QString &iconName = {});
 
-/// Sets the text of a button that applies an issue's fix. Paths of jar files are shortened to the
-/// file name so that the button stays narrow; the tool tip then shows the full label.
+/// Sets `label` as the text of a button that corrects a validation issue. To keep the button
+/// narrow, a path such as "/opt/lib/driver.jar" is shortened to "driver.jar", and the tool tip
+/// shows the full label.
 void setFixButtonText(QAbstractButton &button, const QString &label);
 
 /// Creates a flat icon button that uses `text` as its tool tip and accessible name.
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);
 
-/// Creates a tab bar without pages, for switching the content of the view below it.
+/// Creates a plain QTabBar. The caller switches the content when the current tab changes.
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
                    const QStringList &tabTitles);
 

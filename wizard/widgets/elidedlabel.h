@@ -15,7 +15,7 @@ public:
     explicit ElidedLabel(int maxLines, TextColour textColour = TextColour::Text,
                          QFont::Weight weight = QFont::Normal, QWidget *parent = nullptr);
 
-    /// Sets the text. A non-empty `toolTip` replaces the automatic tool tip with the full text.
+    /// Sets the text. If `toolTip` is empty, the label shows elided text in full as its tool tip.
     void setText(const QString &text, const QString &toolTip = {});
     const QString &text() const { return m_text; }
 

@@ -21,8 +21,8 @@ struct FieldHelp {
 /// it is written, and what fails if it is wrong.
 void setHelp(QWidget &field, const QString &text);
 
-/// Helps a table model's headerData() to provide the column help `text`. Returns the text for the
-/// tool tip, What's This and accessible description roles, and an invalid QVariant otherwise.
+/// Returns `text` if `role` is the tool tip, What's This or accessible description role, and an
+/// invalid QVariant otherwise. Call it from a model's headerData() to give a column a help text.
 QVariant columnHelpHeaderData(const QString &text, int role);
 
 /// Returns the help of all visible `fields`, including the columns of tables. The help of the

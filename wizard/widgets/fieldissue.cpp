@@ -27,12 +27,12 @@ FieldIssue::FieldIssue(QWidget *parent)
     m_text->setTextFormat(Qt::PlainText);
     // Align the first line of text and the icon with the vertical centre of the fix button.
     const int topMargin = std::max(0, (m_fixButton->sizeHint().height() - Grid(this).lines()) / 2);
-    auto *iconColumn = new QVBoxLayout;
-    iconColumn->setContentsMargins(0, topMargin, 0, 0);
-    iconColumn->addWidget(m_icon);
+    auto *iconLayout = new QVBoxLayout;
+    iconLayout->setContentsMargins(0, topMargin, 0, 0);
+    iconLayout->addWidget(m_icon);
     m_text->setContentsMargins(0, topMargin, 0, 0);
-    layout->addLayout(iconColumn);
-    layout->setAlignment(iconColumn, Qt::AlignTop);
+    layout->addLayout(iconLayout);
+    layout->setAlignment(iconLayout, Qt::AlignTop);
     layout->addWidget(m_text, 1, Qt::AlignTop);
     layout->addWidget(m_whyButton, 0, Qt::AlignTop);
     layout->addWidget(m_fixButton, 0, Qt::AlignTop);

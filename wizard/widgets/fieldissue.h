@@ -12,7 +12,8 @@ namespace das {
 class StateIcon;
 class WhyButton;
 
-/// Shows an issue below a form field: a severity icon, the message and a button for the fix.
+/// Shows a validation issue below a form field, with an icon and the message. If the issue can be
+/// corrected automatically, a button offers to do so.
 class FieldIssue : public QWidget {
     Q_OBJECT
 
@@ -20,7 +21,8 @@ public:
     explicit FieldIssue(QWidget *parent = nullptr);
 
     void show(const Issue &issue);
-    /// Returns the ID of the rule whose issue is shown, or an empty string if no issue is shown.
+    /// Returns the ID of the validation rule that reported the displayed issue, or an empty string
+    /// if no issue is displayed.
     const QString &ruleId() const { return m_ruleId; }
     void clear();
 

@@ -16,7 +16,7 @@ namespace {
 /// The label column is as wide as its longest label, within these limits in character widths.
 constexpr qreal kMinLabelColumnChars = 17;
 constexpr qreal kMaxLabelColumnChars = 32;
-constexpr qreal kMaxFormWidthLines = 64; ///< The maximum form width, in line heights.
+constexpr qreal kMaxWidthInLineHeights = 64; ///< The maximum form width, in line heights.
 
 } // namespace
 
@@ -27,7 +27,7 @@ Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_sessi
     auto *content = new QWidget;
     m_rowsLayout = newLayout<QVBoxLayout>(content, 2.0 / 5);
     m_rowsLayout->addStretch();
-    content->setMaximumWidth(Grid(this).lines(kMaxFormWidthLines));
+    content->setMaximumWidth(Grid(this).lines(kMaxWidthInLineHeights));
     setWidget(content);
     content->setAutoFillBackground(false);
     m_issueDelayTimer.setSingleShot(true);

@@ -41,9 +41,9 @@ public:
     /// Focuses the visible field for the plan setting `planKey`, such as "cluster/domain". If there
     /// is none, tries the parent paths, such as "cluster". Returns false if no field is found.
     bool focusField(const QString &planKey);
-    /// Selects the database connection that the form edits, by default the plan's first one. With
-    /// the name "server2", the field for "connections/*/host" edits "connections/server2/host".
-    /// The plan must contain the connection.
+    /// Selects which of the plan's database connections the form edits; the default is the first.
+    /// For example, after setConnection("server2"), the field "connections/*/host" edits the
+    /// setting "connections/server2/host". The connection must exist.
     void setConnection(const QString &name) { m_connectionName = name; }
     /// Replaces the wildcard in `fieldKey` with the name passed to setConnection(), if any:
     /// "connections/*/host" becomes "connections/server2/host".

@@ -35,8 +35,8 @@ QWidget &focusTarget(QWidget &field)
     return field.focusProxy() == nullptr ? field : *field.focusProxy();
 }
 
-/// Sets the accessible description only if it differs, because Qt notifies screen readers even if
-/// the description is unchanged.
+/// Sets the accessible description of `field`. Skips the call if the text is unchanged, because Qt
+/// would notify screen readers again.
 void updateAccessibleDescription(QWidget &field, const QString &description)
 {
     if (focusTarget(field).accessibleDescription() != description)
@@ -67,10 +67,10 @@ FormRow::FormRow(Form &form) : m_form(form)
     m_belowFieldsLayout->setSpacing(grid.lines(2.0 / 5));
     m_belowFieldsLayout->setContentsMargins(directionalMargins(form.labelColumnWidth(), 0, 0, 0));
     column->addLayout(m_belowFieldsLayout);
-    m_explanation = new SecondaryLabel;
-    m_explanation->setContentsMargins(0, 0, 0, grid.lines(1.0 / 3));
-    m_explanation->hide();
-    m_belowFieldsLayout->addWidget(m_explanation);
+    m_explanationLabel = new SecondaryLabel;
+    m_explanationLabel->setContentsMargins(0, 0, 0, grid.lines(1.0 / 3));
+    m_explanationLabel->hide();
+    m_belowFieldsLayout->addWidget(m_explanationLabel);
 }
 
 QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
@@ -212,8 +212,8 @@ void FormRow::addWidgetBelow(QWidget *widget)
 
 void FormRow::setExplanation(const QString &text)
 {
-    m_explanation->setText(text);
-    m_explanation->setVisible(!text.isEmpty());
+    m_explanationLabel->setText(text);
+    m_explanationLabel->setVisible(!text.isEmpty());
 }
 
 void FormRow::load(const ClusterPlan &plan)
@@ -267,13 +267,13 @@ void FormRow::addField(const QString &label, QWidget *field, const QString &fiel
     const int position = m_fieldLayout->count() - 1;
     const bool isFirstField = m_fieldBindings.isEmpty();
     if (isFirstField || !label.isEmpty()) {
-        auto *text = new QLabel(label);
-        text->setBuddy(field);
+        auto *labelWidget = new QLabel(label);
+        labelWidget->setBuddy(field);
         if (isFirstField) {
-            m_firstFieldLabel = text;
-            m_form.widenLabelColumnFor(*text);
+            m_firstFieldLabel = labelWidget;
+            m_form.widenLabelColumnFor(*labelWidget);
         }
-        m_fieldLayout->insertWidget(position, text);
+        m_fieldLayout->insertWidget(position, labelWidget);
         if (!isFirstField)
             m_fieldLayout->insertSpacing(position, Grid(this).lines(1.0 / 2));
     }

@@ -25,8 +25,8 @@ class FieldIssue;
 class Form;
 struct Issue;
 
-/// The maximum width of a port field, in characters. The constants below limit other kinds of
-/// field, so that a field's width suggests how long its input is.
+/// The maximum widths, in characters, of the fields for a port, a user, a name and a host. The
+/// width shows the user how long the input is expected to be.
 inline constexpr qreal kPortFieldChars = 11;
 inline constexpr qreal kUserFieldChars = 32;
 inline constexpr qreal kNameFieldChars = 36;
@@ -78,17 +78,17 @@ public:
     QSpinBox *addSpinBox(const QString &fieldKey, const QString &objectName);
     QCheckBox *addCheckBox(const QString &fieldKey, const QString &objectName);
     QComboBox *addComboBox(const ComboBoxSpec &field);
-    /// Adds any widget as the field for `fieldKey`. If `label` is empty, the field is still aligned
-    /// with the fields of other rows. `width` is the maximum width in character widths. The
-    /// optional `load` function updates the widget from the plan.
+    /// Adds the custom widget `field`, which edits the setting at the path `fieldKey`. `label` may
+    /// be empty. `width` is the maximum width in characters. If `load` is given, it is called to
+    /// update the widget from the plan.
     void addField(const QString &label, QWidget *field, const QString &fieldKey,
                   qreal width = kNoWidthLimit, const FieldLoader &load = {});
     /// Adds a button, such as "Choose...", directly after the fields.
     QPushButton *addButton(const QString &text, const QString &objectName);
     /// Adds a button at the far end of the row. Nothing else may be added to the row afterwards.
     QPushButton *addEndButton(const QString &text, const QString &objectName);
-    /// Makes `field` show the validation issues of one more plan setting, whose path is `fieldKey`.
-    /// The field must already be in this row.
+    /// Makes `field` also display the validation issues of the setting at the path `fieldKey`. The
+    /// field must already be in this row.
     void showSettingIssuesAt(const QString &fieldKey, QWidget *field)
     {
         addBinding(fieldKey, field, kNoWidthLimit, {});
@@ -101,11 +101,11 @@ public:
     void addWidgetBelow(QWidget *widget);
     /// Sets the explanatory text below the fields. An empty text hides the explanation.
     void setExplanation(const QString &text);
-    QLabel *explanation() const { return m_explanation; }
+    QLabel *explanation() const { return m_explanationLabel; }
 
     void load(const ClusterPlan &plan);
-    /// Shows below each field the first of `issues` that concerns the field. If `suppressNewIssues`
-    /// is true, only the issues that are already visible are updated or removed.
+    /// Displays below each field the first matching issue from `issues`. If `suppressNewIssues` is
+    /// true, displayed issues are updated or removed, but no new issue appears.
     void showIssues(const QList<Issue> &issues, bool suppressNewIssues);
     /// Returns the field for `fieldKey`, or nullptr if this row has no such field.
     QWidget *fieldForKey(const QString &fieldKey) const;
@@ -138,7 +138,7 @@ private:
     QHBoxLayout *m_fieldLayout;
     QVBoxLayout *m_belowFieldsLayout;
     QLabel *m_firstFieldLabel = nullptr;
-    QLabel *m_explanation = nullptr;
+    QLabel *m_explanationLabel = nullptr;
     QList<FieldBinding> m_fieldBindings;
 };
 

@@ -10,14 +10,15 @@ class QPushButton;
 
 namespace das {
 
-/// Shows one issue on a background tinted by its severity: an icon, the message, the details, and a
-/// button for the fix if the issue can be fixed automatically.
+/// Shows one validation issue with its icon, message and details, on a background coloured by
+/// severity. If the issue can be corrected automatically, a button offers to do so.
 class IssuePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// Selects the panel's appearance. Standalone is a card with rounded corners. FirstRow and Row
-    /// are rows of a framed list, where Row has a separator above it. SingleLine elides the text.
+    /// The panel's appearance. Standalone is a card with rounded corners. Row is a list row with a
+    /// separator line above it, and FirstRow omits that line. SingleLine is one line of elided
+    /// text.
     enum class Shape : quint8 { Standalone, FirstRow, Row, SingleLine };
 
     explicit IssuePanel(const Issue &issue, Shape shape = Shape::Standalone);

@@ -20,12 +20,13 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxVisibleIssues = 3;
-/// The strip collapses to one line if the table above it would show fewer rows than this.
+/// If fewer table rows than this would be visible, the issue list below the table collapses to one
+/// line.
 constexpr int kMinVisibleTableRows = 6;
 constexpr qreal kPopoverWidthChars = 120;
 
-/// Returns the widget that bounds the visible part of the strip's page: the viewport if the page is
-/// in a scroll area, otherwise the page itself.
+/// Returns the widget that determines how much space is visible: the viewport if `strip` is inside
+/// a scroll area, otherwise the parent of `strip`.
 const QWidget *visiblePageArea(const IssueStrip &strip)
 {
     const QWidget *page = strip.parentWidget();
@@ -61,9 +62,9 @@ void IssueStrip::setKeyPrefixes(const QStringList &settingPathPrefixes)
 
 void IssueStrip::setExtraIssues(const QList<Issue> &issues)
 {
-    if (issues.isEmpty() && m_pageReportedIssues.isEmpty())
+    if (issues.isEmpty() && m_extraIssues.isEmpty())
         return;
-    m_pageReportedIssues = issues;
+    m_extraIssues = issues;
     rebuildRows();
 }
 
@@ -114,24 +115,24 @@ int IssueStrip::collapsedHeight() const
     return Grid(this).lines(5.0 / 3) + 4;
 }
 
-/// Returns the height in pixels of the strip when it is not collapsed. The row heights are added up
-/// by hand, because with a QLayout on the strip, Qt would never call heightForWidth().
+/// Returns the height in pixels of the issue list when it is not collapsed. This widget adds up the
+/// row heights itself, because Qt ignores heightForWidth() in a widget that has a QLayout.
 int IssueStrip::expandedHeight(int width) const
 {
     if (m_rowsWidget == nullptr)
         return 0;
-    const QLayout *rows = m_rowsWidget->layout();
+    const QLayout *rowsLayout = m_rowsWidget->layout();
     int height = 2;
-    const int count =
-        std::min(rows->count(), static_cast<int>(kMaxVisibleIssues) + (m_showsAllIssues ? 0 : 1));
+    const int count = std::min(rowsLayout->count(),
+                               static_cast<int>(kMaxVisibleIssues) + (m_showsAllIssues ? 0 : 1));
     for (int i = 0; i < count; ++i) {
-        const QLayoutItem *row = rows->itemAt(i);
+        const QLayoutItem *row = rowsLayout->itemAt(i);
         height += row->hasHeightForWidth() ? row->heightForWidth(std::max(1, width - 2))
                                            : row->sizeHint().height();
     }
     if (m_showsAllIssues)
-        // Expanding the list removes the "N more" button. Keep the button's height, so that the
-        // strip does not change size.
+        // Add the height of the "4 more" button, which is gone once the user has clicked it, so
+        // that the list does not change size.
         height += Grid(this).lines(2);
     return height;
 }
@@ -140,8 +141,8 @@ void IssueStrip::resizeEvent(QResizeEvent *event)
 {
     QFrame::resizeEvent(event);
     if (heightForWidth(width()) != height())
-        // Recompute the strip's height, which depends on the table's position. That position is
-        // only known after the page has been laid out.
+        // Ask the layout to recompute this widget's height. The height depends on the position of
+        // the table above, which is not known before the first layout pass.
         updateGeometry();
     layOutChildren();
 }
@@ -191,11 +192,11 @@ void IssueStrip::focusRow(int index) const
     (fixButton == nullptr ? row : fixButton)->setFocus(Qt::OtherFocusReason);
 }
 
-/// Recreates all rows. If a row had the focus, the new row at the same position gets the focus.
+/// Recreates the row widgets. The keyboard focus stays at the same row number.
 void IssueStrip::rebuildRows()
 {
     const int focusedRow = focusedRowIndex();
-    QList<Issue> issues = m_pageReportedIssues + m_session.issuesUnder(m_settingPathPrefixes);
+    QList<Issue> issues = m_extraIssues + m_session.issuesUnder(m_settingPathPrefixes);
     if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_rowsWidget != nullptr)
         return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
@@ -254,7 +255,7 @@ void IssueStrip::buildCollapsedRow(const QList<Issue> &issues)
     m_collapsedRow->layout()->addWidget(showAllButton);
 }
 
-/// Opens a popover with all issues and their fix buttons, next to the collapsed strip.
+/// Opens a popover that lists all issues. It is used when the list is collapsed to one line.
 void IssueStrip::openIssuePopover()
 {
     if (m_popover == nullptr) {
@@ -268,7 +269,7 @@ void IssueStrip::openIssuePopover()
         connect(m_popoverStrip, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
     }
     m_popoverStrip->m_showsAllIssues = true;
-    m_popoverStrip->setExtraIssues(m_pageReportedIssues);
+    m_popoverStrip->setExtraIssues(m_extraIssues);
     m_popover->openAt(this, Grid(this).chars(kPopoverWidthChars));
 }
 

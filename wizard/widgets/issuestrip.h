@@ -14,8 +14,8 @@ class Popover;
 
 /// Lists the issues of a page below its table, one per row and errors first.
 ///
-/// The strip shows at most three issues and a button such as "4 more", which turns it into a
-/// scrolling list of the same height. The strip is hidden while there are no issues.
+/// At first, at most three issues are shown. A button such as "4 more" makes the list scroll
+/// through all issues. The widget is hidden while there are no issues.
 class IssueStrip : public QFrame {
     Q_OBJECT
 
@@ -27,8 +27,8 @@ public:
     /// Adds issues that the page found itself, such as failed connection tests, to the list of
     /// validation issues. Each call replaces the issues of the previous call.
     void setExtraIssues(const QList<Issue> &issues);
-    /// Lets the strip collapse to one line whenever `table`, which is above it, would otherwise
-    /// show too few rows. A button on that line opens the full list in a popover.
+    /// Makes this issue list collapse to one line whenever `table`, the table above it, would
+    /// otherwise show too few rows. The user can then open the full list in a popover.
     void collapseToMakeRoomFor(QTableView &table);
 
     QSize sizeHint() const override;
@@ -40,8 +40,9 @@ signals:
     /// Emitted when the user activates an issue. The page should focus the field of the affected
     /// setting, whose path is `planKey`, such as "nodes/1/port".
     void activated(const QString &planKey);
-    /// Emitted after the user has applied an issue's automatic fix, so that the page can focus the
-    /// field of the setting `planKey`. Not emitted if the focus has moved to the next fix button.
+    /// Emitted after the user has clicked the button that corrects an issue, so that the page can
+    /// focus the setting at the path `planKey`. Not emitted if another issue's button took the
+    /// focus.
     void fixApplied(const QString &planKey);
 
 protected:
@@ -64,7 +65,7 @@ private:
 
     PlanSession &m_session;
     QStringList m_settingPathPrefixes;
-    QList<Issue> m_pageReportedIssues;
+    QList<Issue> m_extraIssues;
     QScrollArea *m_scrollArea;
     QWidget *m_rowsWidget = nullptr;
     const QTableView *m_table = nullptr;
@@ -73,8 +74,8 @@ private:
     Popover *m_popover = nullptr;
     /// The full list of issues inside m_popover.
     IssueStrip *m_popoverStrip = nullptr;
-    /// The size that the page had when the strip collapsed to one line; invalid while expanded.
-    /// The strip stays collapsed until the page is resized, so that the layout does not jump.
+    /// The page size at which the list collapsed to one line, or an invalid size if it is expanded.
+    /// The list stays collapsed until the page size changes, so that the layout does not flicker.
     mutable QSize m_pageSizeWhenCollapsed;
     bool m_showsAllIssues = false;
     /// The messages of the current issues, kept so that screen readers announce only new issues.

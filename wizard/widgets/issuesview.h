@@ -18,7 +18,7 @@ struct IssueRow {
     /// The severity of the issue, or std::nullopt if the row is not an issue.
     std::optional<Severity> severity = {};
     QString title;
-    /// The explanation of the issue, followed by the suggested fix.
+    /// The explanation of the issue, followed by advice on how to correct it.
     QString detail = {};
     /// The source of the issue as FILE:LINE, with the number of occurrences if there are several.
     QString location = {};

@@ -31,15 +31,16 @@ bool PageBody::eventFilter(QObject *watched, QEvent *event)
 void PageBody::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    // Invalidate the children's cached heights. Layouts cache them by width only, but the height of
-    // an IssueStrip also depends on the height of the page.
+    // Make the layout ask each child for its height again. Qt caches heights by width only, but the
+    // issue list (IssueStrip) also changes its height when the page gets taller or shorter.
     for (QWidget *child : widget()->findChildren<QWidget *>(QString(), Qt::FindDirectChildrenOnly))
         child->updateGeometry();
     resizeContent();
 }
 
-/// Resizes the content to fill the viewport, but not below the content's minimum height. With
-/// QScrollArea::setWidgetResizable(), a short window would scroll instead of shrinking its table.
+/// Resizes the content to fill the viewport, but not below the content's minimum height.
+/// QScrollArea::setWidgetResizable() is not used, because it would show a scroll bar while a table
+/// on the page could still shrink.
 void PageBody::resizeContent()
 {
     const QSize viewportSize = viewport()->size();

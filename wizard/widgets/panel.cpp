@@ -23,10 +23,10 @@ void Panel::paintEvent(QPaintEvent * /*event*/)
 {
     const bool hasWindowBackground =
         m_surface == Surface::Window || (m_surface == Surface::Choice && isDark(palette()));
-    const QColor fill =
+    const QColor fillColour =
         palette().color(QPalette::Active, hasWindowBackground ? QPalette::Window : QPalette::Base);
     QPainter painter(this);
-    paintCard(painter, *this, rect(), fill, m_isHighlighted);
+    paintCard(painter, *this, rect(), fillColour, m_isHighlighted);
 }
 
 void Panel::changeEvent(QEvent *event)

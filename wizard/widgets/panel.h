@@ -9,9 +9,9 @@ class Panel : public QFrame {
     Q_OBJECT
 
 public:
-    /// Selects the panel's background colour. Base and Window are the QPalette colours, for
-    /// read-only content and input controls respectively. Choice uses Base in a light theme, but
-    /// Window in a dark theme to keep the outlines of controls visible.
+    /// The panel's background colour. Base and Window select the QPalette colours of those names.
+    /// Choice selects Base in a light theme and Window in a dark theme, so that the outlines of
+    /// controls on the panel stay visible.
     enum class Surface : quint8 { Base, Window, Choice };
 
     explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base);

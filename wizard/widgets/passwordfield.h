@@ -8,17 +8,18 @@ namespace das {
 
 class PlanSession;
 
-/// Edits a password in the session's secrets; the password is never stored in the plan. An eye
-/// button reveals the text, which is masked again when the field is hidden.
+/// A line edit for a password, which is kept in the editing session and never in the plan file. An
+/// eye button reveals the password until the field is hidden.
 class PasswordField : public QLineEdit {
     Q_OBJECT
 
 public:
-    /// Creates a field that edits the session's password `passwordName` (see plan/secrets.h).
+    /// Creates a field for the password that `session` stores under the key `passwordName`. The
+    /// keys are defined in plan/secrets.h.
     PasswordField(PlanSession &session, const QString &passwordName, const QString &objectName,
                   QWidget *parent = nullptr);
 
-    /// Makes the field edit another of the session's passwords, `name`, and masks the text.
+    /// Switches the field to the password stored under the key `name`, and masks the text.
     void setPasswordName(const QString &name);
 
     bool isRevealed() const { return echoMode() == QLineEdit::Normal; }

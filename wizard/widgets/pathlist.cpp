@@ -48,8 +48,8 @@ PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &
     buttons->addStretch();
     layout->addLayout(buttons);
     setFocusProxy(m_list);
-    // Accept the focus, so that callers can pass this wrapper to setTabOrder() to place the inner
-    // list in the tab order.
+    // setTabOrder() ignores widgets that do not accept the focus, so accept it on behalf of the
+    // inner list.
     setFocusPolicy(Qt::StrongFocus);
     connect(addButton, &QPushButton::clicked, this, &PathList::addRequested);
     connect(m_removeButton, &QPushButton::clicked, this, &PathList::removeSelected);

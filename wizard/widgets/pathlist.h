@@ -26,8 +26,8 @@ class PathList : public QWidget {
     Q_OBJECT
 
 public:
-    /// Creates a list that is `visibleRowCount` tall. `id` determines the object names: "home"
-    /// yields "homesList", "addHomeButton" and "removeHomeButton".
+    /// Creates a list that is `visibleRowCount` rows tall. The child widgets' object names are
+    /// built from `id`: "home" yields "homesList", "addHomeButton" and "removeHomeButton".
     PathList(const QString &id, int visibleRowCount, const PathListTexts &texts,
              QWidget *parent = nullptr);
 

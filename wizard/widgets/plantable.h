@@ -20,7 +20,7 @@ class PlanTable : public QTableView {
 public:
     explicit PlanTable(const QString &objectName, QWidget *parent = nullptr);
 
-    /// Sets the model and installs a StateDelegate for each column that has state icons.
+    /// Sets the model. Columns that show a status icon before their text get a StateDelegate.
     void setModel(QAbstractItemModel *model) override;
 
     /// Sets the minimum width of each column, in character widths.
@@ -56,8 +56,7 @@ private:
     QList<qreal> m_minimumColumnWidths;
     bool m_fitsColumnsToWidth = false;
     int m_minVisibleRowCount = 2;
-    /// The maximum height of the table in rows. If 0, there is no maximum: the table asks for
-    /// m_minVisibleRowCount rows and the layout may make it taller.
+    /// The maximum height of the table in rows, or 0 for no maximum.
     int m_maxVisibleRowCount = 0;
 };
 

@@ -8,8 +8,8 @@ namespace das {
 
 class FormRow;
 
-/// A check box that saves a password of the session in the desktop's keyring or deletes it there.
-/// It is visible only if a keyring is available, and checked while the keyring holds the password.
+/// A "remember password" check box. Checking it saves the password in the desktop's keyring, and
+/// unchecking it deletes the password there. It is hidden if no keyring is available.
 class RememberCheck : public QCheckBox {
     Q_OBJECT
 

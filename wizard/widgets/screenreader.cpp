@@ -10,8 +10,9 @@ namespace das {
 
 namespace {
 
-/// A helper widget that makes screen readers speak a text, because Qt has no announcement event
-/// before version 6.8. It sends both a "show" event (for Linux) and an alert (for other systems).
+/// A helper widget that makes screen readers speak a text, because Qt lacks an announcement event
+/// before version 6.8. It sends QAccessible::ObjectShow for Linux and QAccessible::Alert for other
+/// systems.
 class Announcer : public QWidget {
     Q_OBJECT
 
@@ -67,7 +68,8 @@ QAccessibleInterface *createAccessibleInterface(const QString &className, QObjec
         return nullptr;
     if (qobject_cast<Announcer *>(widget) != nullptr)
         return new QAccessibleWidget(widget, QAccessible::Notification);
-    // Replace Qt's interface for QScrollArea, which does not handle hidden scroll bars safely.
+    // Use the generic accessibility interface for QScrollArea, because Qt's specialized one does
+    // not handle hidden scroll bars safely.
     if (className == "QScrollArea"_L1)
         return new QAccessibleWidget(widget);
     if (className == "QGraphicsView"_L1)

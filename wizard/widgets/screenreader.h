@@ -11,7 +11,7 @@ namespace das {
 void prepareForScreenReaders();
 
 /// Makes screen readers announce `text`, regardless of which widget has the focus. Does nothing if
-/// `source` is not visible.
+/// `sourceWidget` is not visible.
 void announce(const QWidget &sourceWidget, const QString &text);
 
 } // namespace das

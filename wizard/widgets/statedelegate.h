@@ -9,8 +9,8 @@ class StateDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    /// The item data role that holds the name of a cell's icon. In headerData(), the same role
-    /// holds a bool that is true if the column has icons.
+    /// The item data role for the name of a cell's icon, such as "running". For this role,
+    /// headerData() must return true if the column has icons.
     static constexpr int IconRole = Qt::UserRole;
 
     using QStyledItemDelegate::QStyledItemDelegate;

@@ -26,8 +26,8 @@ public:
         connect(&m_timer, &QTimer::timeout, this, &SpinnerTimer::advanceRotation);
     }
 
-    /// Returns the current angle in degrees, and schedules a repaint of `widget` for the next angle
-    /// unless its style has animations turned off.
+    /// Returns the spinner's current rotation in degrees. Also schedules a repaint of `widget` for
+    /// the next frame, unless animations are disabled.
     int angle(QWidget *widget)
     {
         if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) > 0) {

@@ -15,7 +15,8 @@ class ToolRow : public QWidget {
 public:
     using QWidget::QWidget;
 
-    /// Sets the buttons that may hide their text, in the order in which they do so.
+    /// Sets the buttons that switch to icon-only when the row is too narrow. The first button in
+    /// the list loses its text first.
     void setCollapsibleButtons(const QList<QToolButton *> &buttons)
     {
         m_collapsibleButtons = buttons;

@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// The "Why?" button beside a validation issue. It shows the documented product behaviour that
-/// causes the issue, and where that behaviour is documented.
+/// The "Why?" button beside a validation issue. It opens a dialog with the section of the
+/// documentation that explains the issue.
 class WhyButton : public QToolButton {
     Q_OBJECT
 
