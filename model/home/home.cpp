@@ -13,8 +13,8 @@ namespace {
 
 const QString kEventStoreName = u"EVENT_STORE"_s;
 
-/// Returns true if `name` can be inserted into an XPath-like condition such as [name='...']: it
-/// must not be empty or contain a single quote.
+/// Returns true if `name` is not empty and has no single quote, so that it can be used in an
+/// XPath-like condition such as [name='...'].
 bool isUsableInXmlPath(const QString &name)
 {
     return !name.isEmpty() && !name.contains(u'\'');
@@ -30,7 +30,7 @@ void readDatasources(PackFiles &files, Home &home)
                 return element.value(u"/definition/configuration/"_s.append(name));
             };
             const ConfigValue password = configurationValue(u"password");
-            const DatasourceInfo name{element.value(u"/name"_s).text,
+            const DatasourceInfo info{element.value(u"/name"_s).text,
                                       element.value(u"/jndiConfig/name"_s).text,
                                       configurationValue(u"url").text,
                                       file.section(u'/', -1),
@@ -38,7 +38,7 @@ void readDatasources(PackFiles &files, Home &home)
                                       password.alias,
                                       variableReferencePattern.match(password.text).captured()};
             const QString type = element.value(u"/definition/@type"_s).text.trimmed();
-            home.sources.append({name, type, element.place(), configurationValue(u"url"),
+            home.sources.append({info, type, element.place(), configurationValue(u"url"),
                                  configurationValue(u"username"),
                                  configurationValue(u"driverClassName"),
                                  configurationValue(u"maxActive")});
@@ -46,9 +46,10 @@ void readDatasources(PackFiles &files, Home &home)
     }
 }
 
-/// Resolves a reference by name within registry.xml, for example from a mount to its
-/// remoteInstance. Finds the top-level `element` whose value at `keyPath` equals `name`, and
-/// returns that element's value at `valuePath`. Returns a missing value if no element matches.
+/// Looks up a value in registry.xml, for example the cacheId of the remoteInstance with a given ID.
+///
+/// Searches the top-level elements of the type `element` for one that has `name` at `keyPath`.
+/// Returns its value at `valuePath`, or an empty ConfigValue if no element matches.
 ConfigValue resolveRegistryReference(PackFiles &files, const ConfigValue &name,
                                      const QString &element, const QString &keyPath,
                                      const QString &valuePath)
@@ -61,7 +62,8 @@ ConfigValue resolveRegistryReference(PackFiles &files, const ConfigValue &name,
     return {};
 }
 
-/// Returns the JNDI name of the datasource that the named dbConfig of registry.xml uses.
+/// Looks up the <dbConfig> element with the given name in registry.xml, and returns the JNDI name
+/// of its datasource.
 ConfigValue jndiNameForDbConfig(PackFiles &files, const ConfigValue &dbConfig)
 {
     return resolveRegistryReference(files, dbConfig, u"dbConfig"_s, u"@name"_s, u"/dataSource"_s);
@@ -73,12 +75,12 @@ void readMounts(PackFiles &files, Home &home)
         const ConfigValue id = element.value(u"/instanceId"_s);
         const ConfigValue cacheId =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/cacheId"_s);
-        const ConfigValue config =
+        const ConfigValue dbConfig =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/dbConfig"_s);
-        const ConfigValue jndiName = jndiNameForDbConfig(files, config);
+        const ConfigValue jndiName = jndiNameForDbConfig(files, dbConfig);
         const DataSource *source = home.findDatasource(&DatasourceInfo::jndiName, jndiName.text);
         home.mounts.append(
-            {element.value(u"@path"_s), id, cacheId, config, jndiName,
+            {element.value(u"@path"_s), id, cacheId, dbConfig, jndiName,
              source != nullptr && cacheId.text.trimmed() == source->user + u'@' + source->url});
     }
 }
@@ -131,8 +133,9 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     }
 }
 
-/// Reads the cluster membership settings from axis2.xml. The product uses only the first member
-/// list (facts: files, repeated elements).
+/// Reads the cluster membership settings from axis2.xml. If the file has several <members>
+/// elements, only the first is read, because the WSO2 server ignores the others
+/// (facts: files, repeated elements).
 void readClusterMembers(PackFiles &files, Home &home)
 {
     const QString scheme = files.value(u"clustering.scheme"_s).text;
@@ -153,8 +156,8 @@ void readClusterMembers(PackFiles &files, Home &home)
     }
     home.names.hasMemberDiscovery = home.isClustered || home.hasCustomMembership;
     home.names.address = files.value(u"clustering.host"_s).text;
-    // Detect a container image: its cluster address is the placeholder 127.0.0.1, which is replaced
-    // with the real address when the container starts (facts: clustering, members).
+    // Container images use 127.0.0.1 as a placeholder for the cluster address, and replace it with
+    // the real address when the container starts (facts: clustering, members).
     home.names.setsAddressAtStartup =
         home.isClustered && home.hasCustomMembership && home.names.address == "127.0.0.1"_L1;
 }
@@ -182,24 +185,24 @@ void readEventProcessorMode(PackFiles &files, Home &home)
     home.names.isPresenter = isHaModeName(home.eventProcessorMode.text) && !home.isHaWorker;
 }
 
-/// Records in Home::names which datasource the node uses for each database of the plan, such as
-/// "users". All remaining datasources are recorded as `customDatasources`.
-void recordDatasourceNames(Home &home)
+/// Stores in `home.names` which datasource the node uses for each database, such as the user
+/// database. Datasources that belong to none of these databases are stored as custom datasources.
+void collectDatasourceNames(Home &home)
 {
     const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
-    const auto recordDatasource = [&](const QString &databaseKey, QLatin1StringView file) {
+    const auto storeDatasourceName = [&](const QString &databaseKey, QLatin1StringView file) {
         const DataSource *source = home.datasourceForDatabase(databaseKey);
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
             (source == localRegistryDatasource && databaseKey != kLocalRegistryKey))
             return;
-        DatasourceInfo &name = home.names.sources[databaseKey] =
+        DatasourceInfo &info = home.names.sources[databaseKey] =
             static_cast<const DatasourceInfo &>(*source);
-        if (name.file == file)
-            name.file.clear();
+        if (info.file == file)
+            info.file.clear();
     };
-    recordDatasource(kLocalRegistryKey, "master-datasources.xml"_L1);
+    storeDatasourceName(kLocalRegistryKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        recordDatasource(sharedDatabase.key, sharedDatabase.datasourceFile);
+        storeDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
     const QList<DatasourceInfo> assignedDatasources = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
         if (std::ranges::count(assignedDatasources, source.name, &DatasourceInfo::name) == 0)
@@ -207,34 +210,34 @@ void recordDatasourceNames(Home &home)
     }
 }
 
-/// Records in Home::names which remoteInstance and dbConfig elements of registry.xml are used by
-/// the mounts /_system/governance and /_system/config.
-void recordRegistryNames(Home &home)
+/// Stores in `home.names` the names that registry.xml uses for the connections to the shared
+/// registry, so that a deployment can keep these names.
+void collectRegistryNames(Home &home)
 {
-    const auto hasUsableDatasourceChain = [](const Mount &mount) {
+    const auto hasUsableDatasource = [](const Mount &mount) {
         return mount.dataSource.exists && isUsableInXmlPath(mount.instance.text) &&
                isUsableInXmlPath(mount.dbConfig.text);
     };
     const Mount governanceMount = home.mountAt(kGovernanceMount);
-    const Mount config = home.mountAt(kConfigMount);
+    const Mount configMount = home.mountAt(kConfigMount);
     const bool hasSeparateConfigDatabase =
         governanceMount.dataSource.exists &&
-        config.dataSource.text != governanceMount.dataSource.text;
+        configMount.dataSource.text != governanceMount.dataSource.text;
     HomeNames &names = home.names;
-    if (hasUsableDatasourceChain(governanceMount))
+    if (hasUsableDatasource(governanceMount))
         names.registry = {governanceMount.instance.text, governanceMount.dbConfig.text,
                           governanceMount.hasExpectedCacheId};
-    if (hasUsableDatasourceChain(config) && hasSeparateConfigDatabase)
-        names.configRegistry = {config.instance.text, config.dbConfig.text,
-                                config.hasExpectedCacheId};
-    names.configMountInstanceId = hasUsableDatasourceChain(config) && !hasSeparateConfigDatabase
-                                      ? config.instance.text
+    if (hasUsableDatasource(configMount) && hasSeparateConfigDatabase)
+        names.configRegistry = {configMount.instance.text, configMount.dbConfig.text,
+                                configMount.hasExpectedCacheId};
+    names.configMountInstanceId = hasUsableDatasource(configMount) && !hasSeparateConfigDatabase
+                                      ? configMount.instance.text
                                       : names.registry.id;
 }
 
-/// Stores the names of the HBase and HDFS datasources in `home.names`. Record stores that use
-/// any other external datasource are added to `recordStoresToPreserve`, which deployments do not
-/// modify.
+/// Stores the names of the HBase and HDFS datasources in `home.names`. Also lists the record stores
+/// (DAS's storage back ends) that use another external database, so that a deployment leaves them
+/// unchanged.
 void collectRecordStoreNames(Home &home)
 {
     const DataSource *eventStoreDatasource = home.findDatasource(
@@ -277,8 +280,8 @@ Mount Home::mountAt(const QString &path) const
     return found == mounts.end() ? Mount() : *found;
 }
 
-// The class name is deliberately not trimmed, because the WSO2 server does not trim it either
-// (facts: files, values).
+// The class name is compared with any surrounding whitespace, because the WSO2 server does not trim
+// whitespace either (facts: files, values).
 QString recordStoreKind(const QString &implementation)
 {
     if (implementation.endsWith(".RDBMSAnalyticsRecordStore"_L1))
@@ -296,8 +299,8 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     readDatasourceReferences(files, profile, home);
     readClusterMembers(files, home);
     readEventProcessorMode(files, home);
-    recordDatasourceNames(home);
-    recordRegistryNames(home);
+    collectDatasourceNames(home);
+    collectRegistryNames(home);
     collectRecordStoreNames(home);
     if (const ConfigValue count = files.value(u"tasks.serverCount"_s); count.exists)
         home.names.taskServerCount = count.text.toInt();

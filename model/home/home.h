@@ -3,8 +3,8 @@
 /// \file
 /// Reads the datasources, registry mounts and cluster settings of an installation folder.
 ///
-/// model/change uses the result to keep the names that an existing installation has chosen.
-/// model/import builds a plan from it, and model/rollout reads it when it imports over SSH.
+/// A deployment (model/change) uses the result to preserve existing names, such as datasource
+/// names. The import of a cluster (model/import, model/rollout) builds a plan from the result.
 #include "pack/packfiles.h"
 
 namespace das {
@@ -19,12 +19,14 @@ struct DataSource : DatasourceInfo {
     ConfigValue maxPoolSize; ///< The maximum number of open connections (maxActive).
 };
 
-/// A <mount> element of registry.xml, with the chain of references that leads to its database:
-/// remoteInstance, dbConfig and datasource (facts: registry, shared registry). If one reference is
-/// broken, the later values in the chain are missing.
+/// A <mount> element of registry.xml, which maps a registry path to a shared database.
+///
+/// A mount refers to a <remoteInstance>, which refers to a <dbConfig>, which names a datasource. If
+/// a reference is broken, the values after it are empty (facts: registry, shared registry).
 struct Mount {
     ConfigValue path, instance, cacheId, dbConfig, dataSource;
-    /// True if the cacheId is the datasource's user and JDBC URL, as in "das@jdbc:mysql://db1/reg".
+    /// True if the mount's cache ID has the form "user@url" with the user and JDBC URL of the
+    /// datasource, for example "das@jdbc:mysql://db1/reg".
     bool hasExpectedCacheId = false;
 };
 
@@ -32,23 +34,28 @@ struct Mount {
 /// files of one installation folder.
 struct Home {
     QList<DataSource> sources; ///< The datasources in the order in which the product reads them.
-    /// Maps each database of the plan, such as "users", to the name or JNDI name of the datasource
-    /// that the node uses for it. Unused optional databases have no entry.
+    /// The datasource that the node uses for each database, keyed by a database key such as
+    /// "users". A value is a datasource name or a JNDI name. Unused optional databases have no
+    /// entry.
     QMap<QString, ConfigValue> datasourceRefsByDatabase;
     QList<Mount> mounts;
-    /// The datasource names of the event and index stores, keyed by store name.
+    /// The datasource name of each event or index store, keyed by a store name such as
+    /// "EVENT_STORE".
     QMap<QString, ConfigValue> datasourceNamesByStore;
-    /// The name of the event processor's first enabled mode, which is the one in effect.
+    /// The active mode in event-processor.xml, such as "HA". If several modes are enabled, the
+    /// first one is active.
     ConfigValue eventProcessorMode;
-    /// True if the event processor runs as a worker in HA mode (facts: event processing, modes).
+    /// True if the node is a worker in the event processor's high-availability (HA) mode
+    /// (facts: event processing, modes).
     bool isHaWorker = false;
     bool isClustered = false;
-    /// True if the node finds cluster members in a way that a plan cannot express: by a cloud
-    /// scheme, or by address ranges or variables in its member list (facts: clustering, members).
+    /// True if the node discovers other cluster members in a way that a plan cannot describe, such
+    /// as cloud discovery or IP address ranges (facts: clustering, members).
     bool hasCustomMembership = false;
     HomeNames names;
 
-    /// Returns the first datasource whose member `key` equals `name`, or nullptr if there is none.
+    /// Returns the first datasource whose field `key`, such as &DatasourceInfo::jndiName, equals
+    /// `name`. Returns nullptr if there is none.
     const DataSource *findDatasource(QString DatasourceInfo::*key, const QString &name) const;
     /// Returns the datasource that the node uses for a database of the plan, such as "users", or
     /// nullptr if there is none.
@@ -57,14 +64,14 @@ struct Home {
     Mount mountAt(const QString &path) const;
 };
 
-/// Returns the plan's name ("database" or "hbase") for a record store's Java class. An unknown
-/// class name is returned unchanged.
+/// Returns "database" or "hbase" for the Java class that implements a DAS record store (a storage
+/// back end for events). Returns an unknown class name unchanged.
 QString recordStoreKind(const QString &implementation);
 
 /// Reads the configuration of an installation folder or product pack.
 ///
-/// Names that are missing or cannot be resolved default to those of the original files. An
-/// unreadable file is treated as empty, so check PackFiles::error() afterwards.
+/// If a name, such as a datasource name, is not found, the product's default is used. An unreadable
+/// file is treated as empty, so check PackFiles::error() afterwards.
 Home readHome(PackFiles &files, const ProductProfile &profile);
 
 } // namespace das
