@@ -72,8 +72,9 @@ void checkSingleNodeCluster(const RuleInput &input, Issues &issues)
             Text::tr("If it is down, no node can join."), manualFix(Text::tr("Add a second node")));
 }
 
-/// Reports fewer than two well-known members. A node joins through any running well-known member;
-/// if all of them are down, starting nodes form a separate cluster (facts: clustering, members).
+/// Reports a cluster with fewer than two well-known members (the nodes that a starting node
+/// contacts to join). If the only one is down, starting nodes form a separate cluster
+/// (facts: clustering, members).
 void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
 {
     const std::optional<Role> role = input.plan.cluster.wellKnownMembers;
@@ -99,8 +100,8 @@ void checkVaultHasCipherTool(const RuleInput &input, Issues &issues)
              [](ClusterPlan &plan) { plan.cluster.secureVault = false; }});
 }
 
-/// Reports passwords that stay unencrypted on analyzers, because Spark's executors read the
-/// datasource files without Secure Vault (facts: vault, spark).
+/// Reports the passwords that Secure Vault must leave unencrypted on analyzer nodes, because Spark
+/// cannot read encrypted passwords (facts: vault, spark).
 void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 {
     if (!input.plan.cluster.secureVault || input.profile == nullptr ||
@@ -122,13 +123,13 @@ void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 void checkLongMemberLists(const RuleInput &input, Issues &issues)
 {
     constexpr qsizetype kLargeClusterNodeCount = 50;
-    const qsizetype count = input.plan.nodes.size();
-    const qsizetype receivers = input.plan.nodesWith(Role::Receiver).size();
-    if (count <= kLargeClusterNodeCount || input.plan.cluster.wellKnownMembers || receivers < 2 ||
-        receivers == count)
+    const qsizetype nodeCount = input.plan.nodes.size();
+    const qsizetype receiverCount = input.plan.nodesWith(Role::Receiver).size();
+    if (nodeCount <= kLargeClusterNodeCount || input.plan.cluster.wellKnownMembers ||
+        receiverCount < 2 || receiverCount == nodeCount)
         return;
     issues.add(u"nodes"_s,
-               Text::tr("Each of %1 nodes has all others as well-known members").arg(count),
+               Text::tr("Each of %1 nodes has all others as well-known members").arg(nodeCount),
                Text::tr("Each new node changes a file on all others. Receivers start first, so "
                         "they can be the only well-known members."),
                {Text::tr("List only the receivers"),
@@ -168,8 +169,10 @@ void checkOneRolePerNode(const RuleInput &input, Issues &issues)
                        switchToCustomPatternFix());
 }
 
-/// Reports roles that only one node has, because high availability needs two of each
-/// (facts: clustering, patterns). checkSingleReceiver() covers the receivers.
+/// Reports roles that only one node has, because high availability needs two nodes per role
+/// (facts: clustering, patterns).
+///
+/// The receiver role has a separate rule, checkSingleReceiver().
 void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::FullyDistributed)
@@ -204,8 +207,8 @@ void checkTooManyReceivers(const RuleInput &input, Issues &issues)
             manualFix(Text::tr("Use two receivers, or do not deploy real-time plans")));
 }
 
-/// Reports more indexers than index shards. Every product pack sets shardCount to 6 in
-/// analytics-config.xml, and it cannot change after the first start (facts: event store, shards).
+/// Reports a plan with more indexer nodes than the six shards of the search index, because the
+/// extra indexers would be idle (facts: event store, shards).
 void checkTooManyIndexers(const RuleInput &input, Issues &issues)
 {
     constexpr qsizetype kIndexShardCount = 6;
@@ -253,9 +256,9 @@ void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Restart one of them after a network failure")));
 }
 
-/// Reports a port offset that is lower than the product's default. Enterprise Integrator's
-/// analytics server needs its offset to avoid the ports of the integrator server, which runs
-/// without an offset (facts: ports, port offset).
+/// Reports a port offset below the default of Enterprise Integrator. Its analytics server needs the
+/// offset to avoid port conflicts with the integrator server on the same host
+/// (facts: ports, port offset).
 void checkPortOffsetBelowDefault(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->analyticsFolder().isEmpty())

@@ -79,20 +79,20 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
 void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
 {
     const QStringList names = sharedDatabaseNames(input.plan);
-    const auto database = [](qsizetype index) -> const SharedDatabase & {
+    const auto sharedDatabaseAt = [](qsizetype index) -> const SharedDatabase & {
         return sharedDatabases()[static_cast<size_t>(index)];
     };
     for (qsizetype j = 1; j < names.size(); ++j) {
         const qsizetype i = names.indexOf(names[j]);
-        if (names[j].isEmpty() || i == j || !database(j).isNeededBy(input.plan) ||
-            (input.plan.databases.*database(i).member).schema !=
-                (input.plan.databases.*database(j).member).schema ||
-            &input.plan.connectionOf(input.plan.databases.*database(i).member) !=
-                &input.plan.connectionOf(input.plan.databases.*database(j).member))
+        if (names[j].isEmpty() || i == j || !sharedDatabaseAt(j).isNeededBy(input.plan) ||
+            (input.plan.databases.*sharedDatabaseAt(i).member).schema !=
+                (input.plan.databases.*sharedDatabaseAt(j).member).schema ||
+            &input.plan.connectionOf(input.plan.databases.*sharedDatabaseAt(i).member) !=
+                &input.plan.connectionOf(input.plan.databases.*sharedDatabaseAt(j).member))
             continue;
-        issues.add(database(j).namePlanKey(),
+        issues.add(sharedDatabaseAt(j).namePlanKey(),
                    Text::tr("%1 and %2 use the same database, %3")
-                       .arg(database(i).key, database(j).key, names[j]),
+                       .arg(sharedDatabaseAt(i).key, sharedDatabaseAt(j).key, names[j]),
                    Text::tr("You cannot back up or move them separately."),
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
     }

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Returns the best jar of `kind` found on this computer, or nullptr if there is none. An SVNKit
-/// jar qualifies only if it is an OSGi bundle.
+/// Returns the preferred jar of `kind` among the jars found on this computer, or nullptr if there
+/// is none. SVNKit jars that are not OSGi bundles are skipped.
 const JarInfo *findJarOnThisComputer(const RuleInput &input, JarKind kind)
 {
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
@@ -43,8 +43,8 @@ void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports an SVNKit jar whose manifest does not declare an OSGi bundle. The Carbon kernel ignores
-/// such a jar, and artifacts are then not synchronized.
+/// Reports an SVNKit jar that is not an OSGi bundle. The WSO2 server ignores such a jar, so it
+/// cannot synchronize artifacts through Subversion.
 void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)

@@ -26,8 +26,8 @@ struct ConnectionRuleContext {
     {
         issues.add(connectionPlanKey(connection, settingKey), message, detail, std::move(fix));
     }
-    /// Returns a fix that calls `apply` on this connection. The fix does nothing if the connection
-    /// has been removed from the plan.
+    /// Returns an automatic correction that modifies this connection by calling `apply`. The
+    /// correction does nothing if the connection has been removed from the plan.
     Fix fix(const QString &label, const std::function<void(DatabaseConnection &)> &apply) const
     {
         return {label, [name = connection.name, apply](ClusterPlan &plan) {
@@ -53,8 +53,7 @@ void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
             check({input, connection, issues});
 }
 
-/// Returns the cluster-wide databases (all but the local registries) that the plan needs on the
-/// connection's server.
+/// Returns the databases on this connection's server that all nodes share and the plan needs.
 QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context)
 {
     QList<Database> databases;
@@ -285,23 +284,24 @@ void checkMalformedUrlOptions(const ConnectionRuleContext &context)
     }
 }
 
-/// Reports the URL parameter rewriteBatchedStatements=true with MySQL Connector/J 5.1, because
-/// storing events then fails with a NullPointerException in the driver.
+/// Reports the URL parameter rewriteBatchedStatements=true, because MySQL Connector/J 5.1 then
+/// fails to store events.
 ///
-/// `isWide` selects the products whose event tables have ten VARCHAR(4000) columns. In those
-/// products, only records above about 30 kB are affected.
-template <bool isWide>
+/// If `forWideEventTables` is true, the rule checks the analytics add-ons, which lose only events
+/// above about 30 kB. Otherwise it checks WSO2 DAS, which loses all events.
+template <bool forWideEventTables>
 void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
 {
     const QString option = u"rewriteBatchedStatements"_s;
-    if (context.input.profile == nullptr || hasWideEventTables(*context.input.profile) != isWide ||
+    if (context.input.profile == nullptr ||
+        hasWideEventTables(*context.input.profile) != forWideEventTables ||
         context.driver().isNewConnectorJ() || context.connection.driverClass == kConnectorJ8Class ||
         urlOption(context.connection.urlOptions, option).toLower() != "true"_L1)
         return;
     context.addIssue(
         "urlOptions"_L1,
-        isWide ? Text::tr("With %1 large events are lost").arg(option)
-               : Text::tr("With %1 no event can be stored").arg(option),
+        forWideEventTables ? Text::tr("With %1 large events are lost").arg(option)
+                           : Text::tr("With %1 no event can be stored").arg(option),
         Text::tr("Connector/J 5.1 then fails to store events."),
         context.fix(Text::tr("Remove the parameter"), [option](DatabaseConnection &changed) {
             changed.urlOptions = withoutUrlOption(changed.urlOptions, option);

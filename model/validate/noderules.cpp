@@ -22,32 +22,32 @@ void checkEachNode(const RuleInput &input, Issues &issues)
         check(input.plan, i, issues);
 }
 
-/// Returns the index of the first node before `index` that conflicts with the node at `index`
-/// according to `conflicts`, or -1 if there is none.
-template <typename Conflicts>
-qsizetype findEarlierConflictingNode(const ClusterPlan &plan, qsizetype index, Conflicts conflicts)
+/// Compares the node at `index` with all nodes before it. Returns the index of the first one for
+/// which `isConflict` returns true, or -1 if there is none.
+template <typename Predicate>
+qsizetype findEarlierConflictingNode(const ClusterPlan &plan, qsizetype index, Predicate isConflict)
 {
     for (qsizetype i = 0; i < index; ++i)
-        if (conflicts(plan.nodes[i], plan.nodes[index]))
+        if (isConflict(plan.nodes[i], plan.nodes[index]))
             return i;
     return -1;
 }
 
-/// Finds nodes that have the same value, ignoring case, in the string member `text`. Calls
-/// `report(earlierIndex, index)` for each such pair for which `isConflict` returns true.
+/// Finds pairs of nodes with the same value in `field`, ignoring case. Calls `report` with the
+/// indexes of both nodes if `isConflict` returns true for them.
 ///
-/// A hash table avoids comparing all pairs, because the wizard validates on every keystroke.
+/// The function uses a hash table for speed, because the wizard validates on every keystroke.
 template <typename IsConflict, typename Report>
-void forEachDuplicateNodeValue(const ClusterPlan &plan, QString NodePlan::*text,
+void forEachDuplicateNodeValue(const ClusterPlan &plan, QString NodePlan::*field,
                                IsConflict isConflict, Report report)
 {
     QHash<QString, QList<qsizetype>> nodeIndexesByValue;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodePlan &node = plan.nodes[i];
-        if ((node.*text).isEmpty())
+        if ((node.*field).isEmpty())
             continue;
         QList<qsizetype> &nodeIndexesWithEqualValue =
-            nodeIndexesByValue[(node.*text).toCaseFolded()];
+            nodeIndexesByValue[(node.*field).toCaseFolded()];
         const auto other = std::ranges::find_if(nodeIndexesWithEqualValue, [&](qsizetype index) {
             return isConflict(plan.nodes[index], node);
         });
@@ -107,9 +107,9 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
 
 void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 {
-    const auto alwaysConflict = [](const NodePlan &, const NodePlan &) { return true; };
+    const auto matchAnyPair = [](const NodePlan &, const NodePlan &) { return true; };
     forEachDuplicateNodeValue(
-        input.plan, &NodePlan::id, alwaysConflict, [&](qsizetype /*other*/, qsizetype index) {
+        input.plan, &NodePlan::id, matchAnyPair, [&](qsizetype /*other*/, qsizetype index) {
             const QString id = input.plan.nodes[index].id;
             static const QRegularExpression digits(u"\\d+\\z"_s);
             const QString idWithoutDigits = QString(id).remove(digits);
@@ -199,15 +199,15 @@ void checkMissingNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
 
 void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const auto check = [&](QLatin1StringView key, const QString &name) {
+    const auto reportIfInvalid = [&](QLatin1StringView key, const QString &name) {
         if (name.isEmpty() || (isHostName(name.trimmed()) && !name.contains(u'_')))
             return;
         issues.add(nodeKey(index, key), Text::tr("\"%1\" is not a valid host name").arg(name),
                    Text::tr("Use only letters, digits, hyphens and dots."),
                    manualFix(Text::tr("Enter a host name")));
     };
-    check("hostName"_L1, plan.nodes[index].hostName);
-    check("managementHostName"_L1, plan.nodes[index].managementHostName);
+    reportIfInvalid("hostName"_L1, plan.nodes[index].hostName);
+    reportIfInvalid("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
 void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
@@ -250,8 +250,8 @@ void checkHomePathIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &i
                }));
 }
 
-/// Reports whitespace in the path of the installation folder. The original launcher does not quote
-/// that path, so it fails to start Java but still exits with status 0.
+/// Reports whitespace in the path of the installation folder. WSO2's start script does not quote
+/// the path, so the server would not start.
 void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     static const QRegularExpression whitespace(u"\\s"_s);
@@ -367,8 +367,8 @@ void checkUnknownTemplateNode(const ClusterPlan &plan, qsizetype index, Issues &
                    }));
 }
 
-/// Reports a heap size that is malformed or below 256 MB, the initial heap size in every launcher
-/// (facts: launcher, heap size).
+/// Reports a maximum heap size that is malformed or below 256 MB. WSO2's start scripts set an
+/// initial heap size of 256 MB, so the maximum cannot be lower (facts: launcher, heap size).
 void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     constexpr int kMinimumHeapMegabytes = 256;
@@ -381,9 +381,8 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
             manualFix(Text::tr("Enter a heap size such as 4g or 2048m")));
 }
 
-/// Reports a node that is added to an existing cluster without naming a node to copy its
-/// configuration from. It would lack the keystores, jars and settings that the plan does not
-/// describe.
+/// Reports a new node in an existing cluster that is not set to copy the configuration of another
+/// node. The new node would lack the cluster's keystores, jars and custom settings.
 void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
     QList<NodePlan> nodesWithSnapshot = input.plan.nodes;
@@ -392,17 +391,17 @@ void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
         const NodePlan &node = input.plan.nodes[i];
         if (!node.snapshot.isEmpty() || !node.templateNodeId.isEmpty())
             continue;
-        const auto templateWithMatchingRoles =
+        const auto nodeWithSameRoles =
             std::ranges::find(nodesWithSnapshot, node.roles, &NodePlan::roles);
-        const QString suggestedTemplateId = templateWithMatchingRoles == nodesWithSnapshot.end()
-                                                ? nodesWithSnapshot.first().id
-                                                : templateWithMatchingRoles->id;
+        const QString suggestedNodeId = nodeWithSameRoles == nodesWithSnapshot.end()
+                                            ? nodesWithSnapshot.first().id
+                                            : nodeWithSameRoles->id;
         issues.add(nodeKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
-                   nodeFix(Text::tr("Take the settings of %1").arg(suggestedTemplateId), i,
-                           [suggestedTemplateId](NodePlan &changed) {
-                               changed.templateNodeId = suggestedTemplateId;
+                   nodeFix(Text::tr("Take the settings of %1").arg(suggestedNodeId), i,
+                           [suggestedNodeId](NodePlan &changed) {
+                               changed.templateNodeId = suggestedNodeId;
                            }));
     }
 }

@@ -12,13 +12,13 @@ namespace das {
 
 namespace {
 
-/// An inspected product pack or installation folder, with the plan setting (such as "nodes/1/home")
-/// and the display name under which its issues are reported.
+/// The contents of a product pack or installation folder, together with the name and the setting
+/// path (such as "nodes/1/home") to use when reporting its issues.
 struct InspectedPack {
-    const PackSurvey &survey;
+    const PackSurvey &contents;
     QString planKey;
-    /// The subject of messages, such as "The product pack" or "The
-    /// installation folder of receiver1".
+    /// The name to use in messages, such as "The product pack" or "The installation folder of
+    /// receiver1".
     QString name;
     /// The index of the node that owns the installation folder, or -1 for the product pack.
     qsizetype nodeIndex = -1;
@@ -32,17 +32,18 @@ std::vector<InspectedPack> inspectedPacksOf(const RuleInput &input)
     std::vector<InspectedPack> packs;
     if (input.profile == nullptr)
         return packs;
-    const auto add = [&](const PackSurvey &survey, const QString &planKey, const QString &name,
-                         qsizetype nodeIndex) {
-        if (survey.isUsable() && survey.productId == input.profile->id)
-            packs.push_back({survey, planKey, name, nodeIndex});
+    const auto addIfMatchesProduct = [&](const PackSurvey &contents, const QString &planKey,
+                                         const QString &name, qsizetype nodeIndex) {
+        if (contents.isUsable() && contents.productId == input.profile->id)
+            packs.push_back({contents, planKey, name, nodeIndex});
     };
     if (input.packs.source)
-        add(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
+        addIfMatchesProduct(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home != input.packs.homes.constEnd())
-            add(*home, nodeKey(i, "home"_L1),
+            addIfMatchesProduct(
+                *home, nodeKey(i, "home"_L1),
                 Text::tr("The installation folder of %1").arg(nodeLabel(input.plan, i)), i);
     }
     return packs;
@@ -79,16 +80,16 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        if (!pack.isInstallationFolder() && !pack.survey.missingFiles.isEmpty())
+        if (!pack.isInstallationFolder() && !pack.contents.missingFiles.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 is missing in the product pack")
-                           .arg(summarizeNames(pack.survey.missingFiles)),
+                           .arg(summarizeNames(pack.contents.missingFiles)),
                        Text::tr("The nodes need this file."),
                        manualFix(Text::tr("Use the original pack, as downloaded")));
 }
 
-/// Reports installation folders that do not contain the plan's complete product. This is only a
-/// warning: it prevents deploying to the folder, but not creating node bundles.
+/// Reports installation folders in which the plan's product is missing or incomplete. This is only
+/// a warning, because node bundles can still be created without the folder.
 void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
@@ -117,21 +118,22 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 {
     QHash<QByteArray, qsizetype> nodeIndexByIndexerId;
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        if (!pack.survey.nodeId)
+        if (!pack.contents.nodeId)
             continue;
         const QString detail = Text::tr("Indexers treat nodes with the same ID as one node.");
         if (!pack.isInstallationFolder()) {
             issues.add(
                 pack.planKey,
                 Text::tr("The product pack has been started: every node would get its node ID, %1")
-                    .arg(pack.survey.nodeId->path),
+                    .arg(pack.contents.nodeId->path),
                 detail,
                 manualFix(Text::tr("Use a pack that was never started, or delete the file")));
             continue;
         }
-        const auto firstNodeWithIndexerId = nodeIndexByIndexerId.constFind(pack.survey.nodeId->id);
+        const auto firstNodeWithIndexerId =
+            nodeIndexByIndexerId.constFind(pack.contents.nodeId->id);
         if (firstNodeWithIndexerId == nodeIndexByIndexerId.constEnd())
-            nodeIndexByIndexerId.insert(pack.survey.nodeId->id, pack.nodeIndex);
+            nodeIndexByIndexerId.insert(pack.contents.nodeId->id, pack.nodeIndex);
         else
             issues.add(
                 pack.planKey,
@@ -141,7 +143,7 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
                 detail,
                 manualFix(
                     Text::tr("Delete %1 in the installation folder of %2 before it starts")
-                        .arg(pack.survey.nodeId->path, nodeLabel(input.plan, pack.nodeIndex))));
+                        .arg(pack.contents.nodeId->path, nodeLabel(input.plan, pack.nodeIndex))));
     }
 }
 
@@ -150,12 +152,12 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 void checkPidFiles(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        if (!pack.survey.processId || (pack.isInstallationFolder() && !pack.survey.isRunning))
+        if (!pack.contents.processId || (pack.isInstallationFolder() && !pack.contents.isRunning))
             continue;
-        if (pack.survey.isRunning)
+        if (pack.contents.isRunning)
             issues.add(pack.planKey,
                        Text::tr("%1 has a running server: process %2")
-                           .arg(pack.name, QString::number(*pack.survey.processId)),
+                           .arg(pack.name, QString::number(*pack.contents.processId)),
                        Text::tr("A server reads its files only when it starts."),
                        manualFix(Text::tr("Stop it before its files change")));
         else
@@ -171,12 +173,12 @@ void checkPidFiles(const RuleInput &input, Issues &issues)
 void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        if (!pack.survey.hazelcastXml.isEmpty())
+        if (!pack.contents.hazelcastXml.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 has a hazelcast.xml, which overrides the members of this plan")
                            .arg(pack.name),
                        Text::tr("The server then ignores the network settings in axis2.xml."),
-                       manualFix(Text::tr("Remove %1").arg(pack.survey.hazelcastXml)));
+                       manualFix(Text::tr("Remove %1").arg(pack.contents.hazelcastXml)));
 }
 
 /// Reports invalid or duplicate datasource files. The server loads every *-datasources.xml, and
@@ -184,7 +186,7 @@ void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        for (const InvalidDatasourceFile &invalidFile : pack.survey.invalidDatasourceFiles)
+        for (const InvalidDatasourceFile &invalidFile : pack.contents.invalidDatasourceFiles)
             issues.add(
                 pack.planKey,
                 invalidFile.duplicateDatasourceNames.isEmpty()
@@ -203,7 +205,8 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
     const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
     for (const InspectedPack &pack : inspectedPacksOf(input))
-        if (!pack.survey.databasesWithoutInsertQuery.filter(server, Qt::CaseInsensitive).isEmpty())
+        if (!pack.contents.databasesWithoutInsertQuery.filter(server, Qt::CaseInsensitive)
+                 .isEmpty())
             issues.add(
                 pack.planKey,
                 u"%1: %2"_s.arg(
@@ -216,9 +219,9 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
                              "an older version")));
 }
 
-/// Reports nodes that could never join the cluster. This happens if a node still has WSO2's default
-/// membership settings (multicast, member 127.0.0.1) and the plan is set to keep the existing
-/// settings (facts: clustering, members).
+/// Reports nodes that cannot join the cluster because nothing configures their cluster members: the
+/// plan keeps each node's existing axis2.xml, but that file still has WSO2's defaults
+/// (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
@@ -232,7 +235,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
             pack.isInstallationFolder()
                 ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
                 : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
-        if (isUsedByPlan && pack.survey.editedFiles.filter(u"axis2.xml"_s).isEmpty())
+        if (isUsedByPlan && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
@@ -242,8 +245,8 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports that a two-node cluster relies on a third server for its majority (quorum). That server
-/// is not in the plan, so the user must update it manually (facts: clustering, split brain).
+/// Reminds the user that a two-node cluster uses a third server for its quorum. DAS Setup does not
+/// configure that server, so the user must update it manually (facts: clustering, split brain).
 void checkQuorumServerNotInPlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
@@ -254,8 +257,8 @@ void checkQuorumServerNotInPlan(const RuleInput &input, Issues &issues)
             manualFix(Text::tr("If you change the domain or an address, change it there too")));
 }
 
-/// Reports a plan that moves the config registry to its own database after the nodes have already
-/// run. The move has no effect, because such nodes keep using the old database
+/// Reports a plan that gives the config registry a separate database although the nodes have
+/// already run. Such nodes ignore the new database and keep using the old one
 /// (facts: registry, changed mounts).
 void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 {
@@ -270,8 +273,8 @@ void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
 }
 
-/// Reports receivers with different mail settings. Either receiver can become the active one, which
-/// sends the alerts (facts: event processing, alerts).
+/// Reports receivers with different mail settings. The settings must match, because either receiver
+/// may send the alert emails after a failover (facts: event processing, alerts).
 void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 {
     const InspectedPack *first = nullptr;
@@ -282,7 +285,7 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
             continue;
         if (first == nullptr)
             first = &pack;
-        else if (pack.survey.mailSenderAndHost != first->survey.mailSenderAndHost)
+        else if (pack.contents.mailSenderAndHost != first->contents.mailSenderAndHost)
             issues.add(pack.planKey,
                        Text::tr("%1 and %2 have different mail settings")
                            .arg(nodeLabel(input.plan, first->nodeIndex),
@@ -299,26 +302,26 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPack &pack : inspectedPacksOf(input)) {
         if (pack.isInstallationFolder() ||
-            (pack.survey.editedFiles.isEmpty() && !pack.survey.containsNodeBundle))
+            (pack.contents.editedFiles.isEmpty() && !pack.contents.containsNodeBundle))
             continue;
-        const QString modificationEvidence = pack.survey.editedFiles.isEmpty()
-                                                 ? Text::tr("it contains a das-setup folder")
-                                                 : summarizeNames(pack.survey.editedFiles);
+        const QString changeSummary = pack.contents.editedFiles.isEmpty()
+                                          ? Text::tr("it contains a das-setup folder")
+                                          : summarizeNames(pack.contents.editedFiles);
         issues.add(pack.planKey,
-                   Text::tr("The product pack was configured before: %1").arg(modificationEvidence),
+                   Text::tr("The product pack was configured before: %1").arg(changeSummary),
                    Text::tr("Every node would get these settings, unless the plan changes them."),
                    manualFix(Text::tr(
                        "Use the original pack. For installed nodes, import their snapshots")));
     }
 }
 
-/// Returns true if some node gets its jars from `pack`. A new node that copies its files from
-/// another node (NodePlan::templateNodeId) gets them from that node instead.
+/// Returns true if at least one node uses the jars in `pack`. A node that is set to copy the files
+/// of another node uses that node's jars instead.
 bool suppliesJarsToNode(const RuleInput &input, const InspectedPack &pack)
 {
     if (pack.isInstallationFolder())
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
-               !pack.survey.editedFiles.isEmpty();
+               !pack.contents.editedFiles.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
         return !input.packs.homes.contains(node.filesPath()) && node.templateNodeId.isEmpty();
     });
@@ -330,8 +333,8 @@ struct MissingJarGroup {
     QList<const InspectedPack *> packs;
 
     bool hasSinglePack() const { return packs.size() == 1; }
-    /// Returns the plan setting to which the issue is attached. For a single installation folder,
-    /// this is the folder's own setting, such as "nodes/1/home". Otherwise it is `groupPlanKey`.
+    /// Returns the path of the setting that the issue should point to. This is a path such as
+    /// "nodes/1/home" if the group is a single installation folder, and `groupPlanKey` otherwise.
     QString planKey(const QString &groupPlanKey) const
     {
         return hasSinglePack() && packs.first()->isInstallationFolder() ? packs.first()->planKey
@@ -350,8 +353,8 @@ struct MissingJarGroup {
     }
 };
 
-/// Groups `packs` by the result of `describeMissingJars`, which is empty if a pack lacks nothing.
-/// The product pack is never grouped with installation folders.
+/// Groups the packs that lack the same jars, so that each group needs only one issue. Packs that
+/// lack nothing are omitted. The product pack is never grouped with installation folders.
 QList<MissingJarGroup>
 groupByMissingJars(const RuleInput &input, const std::vector<InspectedPack> &packs,
                    const std::function<QString(const InspectedPack &)> &describeMissingJars)
@@ -380,7 +383,7 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
         const std::vector<InspectedPack> packs = inspectedPacksOf(input);
         const auto missingDriverOf = [&](const InspectedPack &pack) {
             const bool hasDriver =
-                pack.survey.driverJarByDatabaseType.contains(connection.type->name);
+                pack.contents.driverJarByDatabaseType.contains(connection.type->name);
             return hasDriver ? QString() : QString(connection.type->title);
         };
         for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingDriverOf)) {
@@ -397,8 +400,8 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports missing SVN client libraries. An `svn` program on the PATH is no substitute: from
-/// version 1.10 on, the node reports success but commits no new files
+/// Reports missing SVN client libraries. Without them, the server falls back to the `svn` program,
+/// which silently commits no new files with Subversion 1.10 or later
 /// (facts: subversion, client libraries).
 void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
 {
@@ -407,7 +410,7 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     const std::vector<InspectedPack> packs = inspectedPacksOf(input);
     const auto missingSvnJarsOf = [&](const InspectedPack &pack) {
-        return jarFileNames(missingSvnJars(jars + pack.survey.installedJarNames)).join(u", "_s);
+        return jarFileNames(missingSvnJars(jars + pack.contents.installedJarNames)).join(u", "_s);
     };
     for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingSvnJarsOf)) {
         issues.add(group.planKey(u"deploymentSync/clientJars"_s),

@@ -25,8 +25,8 @@ struct PortCollision {
     int number() const { return left->number; }
 };
 
-/// Returns the ports that have the same number in both lists, as pairs of pointers into the lists.
-/// Skips a collision of two Hazelcast ports, which checkDuplicateClusterPorts() reports.
+/// Returns the ports that occur in both lists. A collision of two Hazelcast ports is omitted,
+/// because checkDuplicateClusterPorts() reports it. The result points into the lists.
 QList<PortCollision> findPortCollisions(const QList<EffectivePort> &left,
                                         const QList<EffectivePort> &right)
 {
@@ -156,8 +156,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
         const QList<int> portNumbers = duplicatePortNumbers(input.ports[i]);
         if (portNumbers.isEmpty())
             continue;
-        // If the Hazelcast port is involved, the suggested fix changes that port. Otherwise it
-        // changes the node's port offset.
+        // The port offset does not apply to the Hazelcast port. If that port collides, suggest
+        // another Hazelcast port; otherwise suggest another port offset.
         const bool involvesClusterPort = portNumbers.contains(node.port);
         issues.add(nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
                    Text::tr("%1 opens %2 twice")
@@ -189,8 +189,9 @@ QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
         .arg(left, right, portText, QString::number(additionalCollisionCount));
 }
 
-/// Reports the port collisions between the nodes at the indexes `left` and `right`, which share a
-/// host. `reportedPorts` tracks the ports already reported for `right`, to avoid duplicate issues.
+/// Reports the ports that two nodes on the same host both open. `left` and `right` are node
+/// indexes. `reportedPorts` collects the port numbers that have been reported, to avoid duplicate
+/// issues.
 void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
                         QSet<int> &reportedPorts, Issues &issues)
 {
@@ -208,8 +209,8 @@ void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
     }
     for (const int number : collidingPortNumbers(portOffsetCollisions))
         reportedPorts.insert(number);
-    // The port offset does not shift the Hazelcast port, so the suggested fix for this collision
-    // changes the Hazelcast port itself.
+    // The port offset does not apply to the Hazelcast port, so a collision of that port can only be
+    // resolved by choosing another Hazelcast port.
     const auto reportClusterPortCollisions = [&](const QList<PortCollision> &collisions,
                                                  qsizetype nodeIndex) {
         if (!collisions.isEmpty())
@@ -231,8 +232,8 @@ void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
                    freePortOffsetFix(input, right));
 }
 
-/// Reports port collisions for every pair of nodes on the same host. If more than two nodes open a
-/// port, each later node is reported once, together with the first node that opens it.
+/// Reports port collisions between nodes on the same host. If three nodes open the same port, the
+/// second and third are each reported as colliding with the first.
 void checkPortCollisionsBetweenNodes(const RuleInput &input, Issues &issues)
 {
     const QList<NodePlan> &nodes = input.plan.nodes;

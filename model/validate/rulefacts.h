@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// Returns the documented product behaviour that explains why the validation rule `ruleId` exists,
-/// or nullptr if there is no such rule.
+/// Returns the documentation section that explains the validation rule `ruleId`, or nullptr if
+/// there is no such rule.
 const ProductFact *documentationForRule(const QString &ruleId);
 
 } // namespace das

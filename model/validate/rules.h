@@ -24,8 +24,8 @@ private:
     friend QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                                  const PackSurveys &packs);
 
-    /// Removes all other issues about a value that has an IPv6 issue. Other rules would
-    /// misleadingly report the IPv6 address as an invalid host name.
+    /// If a setting is reported for containing an IPv6 address, removes the other issues of that
+    /// setting. They would misleadingly call the address an invalid host name.
     void removeIssuesHiddenByIpv6();
 
     QString m_ruleId;
@@ -43,8 +43,8 @@ struct RuleInput {
     const PackSurveys &packs;
     QList<PlanValue> values;
 
-    /// Returns true if the product pack or all installation folders have been inspected, so that
-    /// the pack rules can report exactly which jars are missing.
+    /// Returns true if the contents of the product pack, or of all installation folders, are known.
+    /// Only then can a rule determine which jars are missing.
     bool hasInspectedPacks() const;
     /// Returns the properties of the jar at `path`. If the jar has not been inspected, the
     /// properties are inferred from its file name.
@@ -58,14 +58,15 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
 /// the fix is an instruction to download them.
 Fix missingSvnClientFix(const RuleInput &input);
 
-/// One row of a rule table. To add a rule, add a function and a row in the file for its topic.
+/// Describes one validation rule. To add a rule, write a check function and add it to the table in
+/// the matching file, such as portrules.cpp.
 struct Rule {
     const char *id;
     Severity severity;
     void (*check)(const RuleInput &input, Issues &issues);
     /// The documentation section in resources/facts/ that justifies the rule, such as "clustering,
     /// members".
-    const char *fact;
+    const char *documentationSection;
 };
 
 /// Returns the rules about the product, the deployment pattern, the roles and the cluster domain.

@@ -31,8 +31,8 @@ QString nodeLabel(const ClusterPlan &plan, qsizetype index)
 
 QString summarizeNames(const QStringList &names)
 {
-    // Exactly four names are listed in full, because "and 1 more" is no shorter than the fourth
-    // name.
+    // Show three names and "and N more". A list of exactly four is shown in full, because "and 1
+    // more" would save no space.
     return joinNamesUpTo(names, names.size() == 4 ? 4 : 3);
 }
 
@@ -77,7 +77,8 @@ bool isHostName(QStringView text)
     static const QRegularExpression pattern(
         u"\\A[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
         "(?:\\.[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?)*\\z"_s);
-    // A host name never ends in a numeric label, so such a text must be a valid IPv4 address.
+    // The last part of a host name is never a number, so text that ends in ".123" is valid only as
+    // an IPv4 address.
     static const QRegularExpression numericLastLabelPattern(u"(?:\\A|\\.)[0-9]+\\z"_s);
     return text.size() <= 253 && matches(pattern, text) &&
            (isIpv4(text) || !matches(numericLastLabelPattern, text));
@@ -151,8 +152,9 @@ bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
            version.majorVersion() >= 4;
 }
 
-// From version 2.4 on, the MariaDB driver reports a database product name that the analytics
-// components do not recognize. From version 3 on, it also rejects jdbc:mysql URLs by default.
+// MariaDB's driver needs extra URL parameters for two reasons. Since version 2.4, it reports a
+// server name that the WSO2 products do not recognize. Since version 3, it rejects jdbc:mysql URLs
+// by default.
 QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions)
 {
     if (isUnsupportedMariaDbDriver(version))

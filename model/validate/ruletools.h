@@ -12,19 +12,19 @@
 
 namespace das {
 
-/// Returns the plan key of a setting of the node at `index`, such as "nodes/1/port".
+/// Returns the JSON path of a node's setting in the plan file, such as "nodes/1/port".
 QString nodeKey(qsizetype index, QLatin1StringView key);
 /// Returns the node's ID for use in a message, or a label such as "node 2" if the ID is empty.
 QString nodeLabel(const ClusterPlan &plan, qsizetype index);
 /// Joins `names` for a message and shortens a long list, as in "a, b, c and 4 more".
 QString summarizeNames(const QStringList &names);
-/// Returns a fix that calls `apply` on the node at `index`. The fix does nothing if the plan no
-/// longer has a node at that index.
+/// Returns an automatic correction that modifies the node at `index` by calling `apply`. The
+/// correction does nothing if that node no longer exists.
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply);
 /// Returns a fix that only instructs the user and cannot be applied automatically.
 Fix manualFix(QString label);
-/// Returns a fix that prepends "/" to the relative `path` and stores the result through `setPath`.
-/// A path that starts with "~" gets a manual fix, because its meaning depends on the user.
+/// Returns a correction that makes `path` absolute by prepending "/" and passes it to `setPath`. A
+/// path that starts with "~" cannot be corrected automatically, so the user is asked to do it.
 Fix absolutePathFix(const QString &path,
                     const std::function<void(ClusterPlan &, const QString &)> &setPath);
 
@@ -44,8 +44,8 @@ bool isEndpoint(QStringView text);
 /// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at
 /// most 64 letters, digits, underscores, hyphens and dollar signs.
 bool isDatabaseName(QStringView name);
-/// Returns true if the product stores events in tables with ten VARCHAR(4000) columns, as defined
-/// in its original rdbms-config.xml. All products except WSO2 DAS itself do.
+/// Returns true if the product's event tables have ten VARCHAR(4000) columns. This is the case for
+/// the analytics add-ons, such as API Manager Analytics, but not for WSO2 DAS.
 bool hasWideEventTables(const ProductProfile &profile);
 /// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
 /// empty string if it is absent. Parameter names are case-insensitive.

@@ -17,8 +17,8 @@ Fix setMasterCountFix(qsizetype count)
             [count](ClusterPlan &plan) { plan.spark.masterCount = int(count); }};
 }
 
-/// Reports more Spark masters than analyzers. Spark's workers start only after that many masters
-/// have registered (facts: spark, masters).
+/// Reports a plan with more Spark masters than analyzer nodes. Spark would never start, because it
+/// waits until the configured number of masters is running (facts: spark, masters).
 void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
 {
     const qsizetype analyzerCount = input.plan.nodesWith(Role::Analyzer).size();
@@ -57,8 +57,8 @@ void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
                    }));
 }
 
-/// Reports Spark (analyzer) nodes whose installation folders have different paths while the plan
-/// sets no symbolic link to give them a common path. Only analyzer nodes use that link
+/// Reports analyzer nodes with different installation paths if the plan sets no symbolic link.
+/// Spark needs the link to reach the installation under the same path on every analyzer
 /// (facts: spark, settings).
 void checkMissingSparkLink(const RuleInput &input, Issues &issues)
 {
@@ -71,22 +71,22 @@ void checkMissingSparkLink(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
 }
 
-/// Reports the first analyzer that needs a symbolic link at the installation path of another
-/// analyzer. If the plan sets no `spark.symbolicLink`, checkMissingSparkLink() reports the
-/// different paths instead.
+/// Reports the first analyzer node that needs more symbolic links than the one set in the plan.
+/// Such links are needed if installation paths differ, because Spark uses one analyzer's path on
+/// all analyzers.
 void checkAnalyzerPathsNeedLinks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        const QStringList homes = requiredSparkLinkPaths(input.plan, node);
-        if (node.home.isEmpty() || homes.isEmpty())
+        const QStringList linkPaths = requiredSparkLinkPaths(input.plan, node);
+        if (node.home.isEmpty() || linkPaths.isEmpty())
             continue;
         issues.add(
             nodeKey(i, "home"_L1),
             Text::tr("%1 needs %2 as a link to its installation folder")
-                .arg(node.id, homes.first()),
+                .arg(node.id, linkPaths.first()),
             Text::tr("Spark uses the leading analyzer's folder on all analyzers. A deployment over "
                      "SSH and apply.sh create such links."),
             manualFix(Text::tr("To avoid them, give all analyzers the same installation folder")));

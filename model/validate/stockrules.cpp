@@ -71,8 +71,8 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 void checkCertificateExpiry(const RuleInput &input, Issues &issues)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    // The instruction is to renew the certificate with the same private key, because Secure Vault
-    // could not decrypt its passwords with a new key (facts: vault, new key).
+    // Advise the user to keep the private key when renewing the certificate, because Secure Vault
+    // could not decrypt the stored passwords with a new key (facts: vault, new key).
     const QString renewalInstruction = Text::tr(
         "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
     const auto hasExpiredCertificate = [&now](const PackSurvey &home) {

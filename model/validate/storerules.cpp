@@ -94,8 +94,8 @@ void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form host:port").arg(master), {}, fix);
 }
 
-/// Returns true if every node starts from an already customized analytics-config.xml. Such nodes
-/// keep their index data where it is, so the plan needs no HDFS address.
+/// Returns true if analytics-config.xml has already been customized for every node. In that case
+/// the index data stays in its current location, so the plan needs no HDFS address.
 bool areRecordStoresCustomized(const RuleInput &input)
 {
     const auto hasCustomizedStores = [&input](const NodePlan &node) {
@@ -174,9 +174,9 @@ void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
                }));
 }
 
-/// Reports unqualified Hadoop host names that are missing from the hosts table. Every node must
-/// resolve every Hadoop host (facts: clustering, host names). Fully qualified names are usually in
-/// DNS, so they are left to the connection test.
+/// Reports short Hadoop host names, such as "hadoop1", that are missing from the plan's hosts
+/// table. Fully qualified names are not reported, because DNS usually resolves them
+/// (facts: clustering, host names).
 void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
@@ -185,8 +185,8 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
     QSet<QString> hostNamesToSkip;
     for (const HostEntry &host : input.plan.hosts)
         hostNamesToSkip.insert(host.name);
-    const auto check = [&](const QString &planKey, const QString &name,
-                           const QString &instruction) {
+    const auto reportIfUnlisted = [&](const QString &planKey, const QString &name,
+                                      const QString &instruction) {
         if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
             hostNamesToSkip.contains(name))
             return;
@@ -197,15 +197,17 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
             manualFix(instruction));
     };
     const QString addHostInstruction = Text::tr("Add it to the hosts table, or to DNS");
-    check(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()), addHostInstruction);
+    reportIfUnlisted(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()),
+                     addHostInstruction);
     for (const QString &name : store.zookeeperQuorum)
-        check(u"eventStore/zookeeperQuorum"_s, name.trimmed(), addHostInstruction);
+        reportIfUnlisted(u"eventStore/zookeeperQuorum"_s, name.trimmed(), addHostInstruction);
     const QUrl hdfs(store.hdfs.trimmed());
     if (usesHdfs(input))
-        check(u"eventStore/hdfs"_s, hdfs.host(),
-              hdfs.port() > 0 ? addHostInstruction
-                              : Text::tr("Add it to the hosts table. For an HA nameservice, enter "
-                                         "the active NameNode as hdfs://host:port"));
+        reportIfUnlisted(u"eventStore/hdfs"_s, hdfs.host(),
+                         hdfs.port() > 0
+                             ? addHostInstruction
+                             : Text::tr("Add it to the hosts table. For an HA nameservice, enter "
+                                        "the active NameNode as hdfs://host:port"));
 }
 
 void checkHostsTableNames(const RuleInput &input, Issues &issues)
@@ -229,10 +231,10 @@ void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
 {
     for (qsizetype j = 1; j < input.plan.hosts.size(); ++j) {
         const QString name = input.plan.hosts[j].name;
-        const auto earlierHostEntry = input.plan.hosts.begin() + j;
-        if (std::find_if(input.plan.hosts.begin(), earlierHostEntry,
-                         [&name](const HostEntry &host) { return host.name == name; }) ==
-            earlierHostEntry)
+        const auto currentEntry = input.plan.hosts.begin() + j;
+        if (std::find_if(input.plan.hosts.begin(), currentEntry, [&name](const HostEntry &host) {
+                return host.name == name;
+            }) == currentEntry)
             continue;
         issues.add(u"hosts/"_s + name, Text::tr("The hosts table contains %1 twice").arg(name),
                    Text::tr("Only the first line would be used."),
@@ -247,7 +249,7 @@ void checkHostsTableAddresses(const RuleInput &input, Issues &issues)
 {
     for (const HostEntry &host : input.plan.hosts) {
         const QString address = host.address.trimmed();
-        // checkHostsTableNames() reports an entry in which both name and address are empty.
+        // Skip completely empty entries, because checkHostsTableNames() already reports them.
         const bool isEmptyHostEntry = address.isEmpty() && host.name.isEmpty();
         if (isIpv4(address) || isLoopback(address) || isEmptyHostEntry)
             continue;

@@ -48,7 +48,7 @@ void checkMissingSvnUrlScheme(const RuleInput &input, Issues &issues)
                 [url](ClusterPlan &plan) { plan.deploymentSync.url = u"http://"_s + url; }});
 }
 
-/// Reports an svn+ssh URL, which the Carbon kernel does not support
+/// Reports an svn+ssh URL, because the WSO2 server does not support that scheme
 /// (facts: subversion, repository).
 void checkSvnSshUrl(const RuleInput &input, Issues &issues)
 {
@@ -70,8 +70,8 @@ void checkUnsupportedSvnUrlScheme(const RuleInput &input, Issues &issues)
                manualFix(Text::tr("Enter the URL of a Subversion repository")));
 }
 
-/// Reports the example URL from the original carbon.xml, or a URL that
-/// still has a guide's placeholders.
+/// Reports a Subversion URL that is still an example, copied from WSO2's carbon.xml or from a
+/// guide.
 void checkPlaceholderSvnUrl(const RuleInput &input, Issues &issues)
 {
     static const QRegularExpression placeholderPattern(
@@ -108,7 +108,8 @@ void checkMissingSvnUser(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Enter the repository user")));
 }
 
-/// Returns a fix that makes the first receiver, or else the first node, commit to Subversion.
+/// Returns a correction that selects the first receiver as the node that commits to Subversion. If
+/// there is no receiver, it selects the first node.
 Fix commitOnReceiverFix(const ClusterPlan &plan)
 {
     const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);

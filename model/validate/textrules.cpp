@@ -106,7 +106,9 @@ QString findIpv6Address(const QString &text)
 }
 
 /// Reports IPv6 addresses, because the servers support only IPv4 (facts: launcher, ipv4).
-/// `forNodeSettings` selects between the settings of the nodes and all other settings.
+///
+/// If `forNodeSettings` is true, only the node settings are checked. If it is false, all other
+/// settings are checked.
 template <bool forNodeSettings>
 void checkIpv6Addresses(const RuleInput &input, Issues &issues)
 {

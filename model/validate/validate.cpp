@@ -23,8 +23,8 @@ std::array<std::span<const Rule>, 12> ruleTables()
             insecureDefaultsRules(), textRules()};
 }
 
-/// Maps each setting path, such as "cluster/domain", and each of its prefixes to its position in
-/// the plan file, for sorting issues. The paths of node settings all use the node index 0.
+/// Returns the position of each setting in the plan file, for sorting issues. The keys are paths
+/// such as "cluster", "cluster/domain" or "nodes/0/port".
 QHash<QString, qsizetype> planKeyPositions()
 {
     QHash<QString, qsizetype> positionByPlanKey;
@@ -136,7 +136,7 @@ const ProductFact *documentationForRule(const QString &ruleId)
     for (const std::span<const Rule> table : ruleTables())
         for (const Rule &rule : table)
             if (ruleId == QLatin1StringView(rule.id))
-                return findProductFact(QString::fromLatin1(rule.fact));
+                return findProductFact(QString::fromLatin1(rule.documentationSection));
     return nullptr;
 }
 
