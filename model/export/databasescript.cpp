@@ -25,7 +25,7 @@ QString tablesOf(const ProductProfile &profile, const ClusterPlan &plan)
         return newer + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsOf(connection).first();
-    return QString(connection.type->strictMode->shellSwitchByServerVersion)
+    return QString(connection.type->strictModeWorkaround->shellSwitchByServerVersion)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              older, newer);
 }

@@ -34,10 +34,10 @@ QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
         return maker;
     const QString older = tableScript(type, profile, tables, false);
     const QString newer = tableScript(type, profile, tables, true);
-    if (tables == TableCreationMethod::MetricsScript || type.strictMode == nullptr)
+    if (tables == TableCreationMethod::MetricsScript || type.strictModeWorkaround == nullptr)
         return u"tables: "_s + older;
-    return QString(older == newer ? type.strictMode->disableStrictModeComment
-                                  : type.strictMode->scriptChoiceComment)
+    return QString(older == newer ? type.strictModeWorkaround->disableStrictModeComment
+                                  : type.strictModeWorkaround->scriptChoiceComment)
         .replace(u"{older}"_s, older)
         .replace(u"{newer}"_s, newer);
 }
@@ -110,8 +110,9 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile,
 {
     switch (tables) {
     case TableCreationMethod::ServerScript:
-        return isStrict && type.strictMode != nullptr && profile.traits.hasStrictMySqlScript
-                   ? QString(type.strictMode->script)
+        return isStrict && type.strictModeWorkaround != nullptr &&
+                       profile.traits.hasStrictMySqlScript
+                   ? QString(type.strictModeWorkaround->script)
                    : u"dbscripts/%1.sql"_s.arg(type.scriptName);
     case TableCreationMethod::MetricsScript:
         return u"dbscripts/metrics/%1.sql"_s.arg(type.scriptName);
@@ -221,9 +222,9 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
             const QString script = tableScript(type, profile, database.tables, isStrict);
             if (script.isEmpty())
                 continue;
-            const bool isRelaxed = isStrict && type.strictMode != nullptr &&
+            const bool isRelaxed = isStrict && type.strictModeWorkaround != nullptr &&
                                    database.tables == TableCreationMethod::ServerScript &&
-                                   script != type.strictMode->script;
+                                   script != type.strictModeWorkaround->script;
             const DatabaseConnection opened = inSchema(connection, database.schema);
             commands += cutsNames(profile, script)
                             ? u"sed 's/VARCHAR *(20)/VARCHAR(31)/' %1 | "_s.arg(script) +
@@ -240,7 +241,7 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
     const QString older = tableCommands(profile, plan, false);
     if (newer == older)
         return newer;
-    const StrictModeWorkaround &strict = *defaultDatabaseType().strictMode;
+    const StrictModeWorkaround &strict = *defaultDatabaseType().strictModeWorkaround;
     return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.strictServerVersions), newer,
                                        Text::tr(strict.lenientServerVersions), older);
 }

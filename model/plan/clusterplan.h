@@ -42,8 +42,8 @@ QString patternName(Pattern pattern);
 std::optional<Pattern> patternNamed(QStringView name);
 
 enum class EventStoreKind : quint8 { HBase, Database };
-/// Selects whether a registry mount replaces or only hides the node's local data at the mount path
-/// (facts: registry, shared registry).
+/// Selects what happens to a node's existing registry data when the shared registry is mounted over
+/// it: Replace discards the data, and Virtual only hides it (facts: registry, shared registry).
 enum class MountKind : quint8 { Replace, Virtual };
 /// Selects how nodes discover each other. Wka configures a list of well-known addresses; Keep
 /// leaves the membership scheme of each installation folder unchanged.
@@ -68,7 +68,7 @@ inline constexpr std::array kPatternKeywords{
     Keyword{Pattern::MinimumHa, "minimum-ha"_L1}, Keyword{Pattern::Custom, "custom"_L1}};
 inline constexpr std::array kEventStoreKeywords{
     Keyword{EventStoreKind::HBase, "hbase"_L1}, Keyword{EventStoreKind::Database, "database"_L1},
-    // Also accept "mysql", which version 1 of the plan file uses for a database event store.
+    // "mysql" is accepted as an alias for "database", because version 1 plan files use it.
     Keyword{EventStoreKind::Database, "mysql"_L1}};
 inline constexpr std::array kSyncKindKeywords{Keyword{SyncKind::Svn, "svn"_L1},
                                               Keyword{SyncKind::None, "none"_L1}};
@@ -122,8 +122,8 @@ struct Database {
     QString url = {};
     QJsonObject unknownKeys = {};
 
-    /// Returns true if the plan places this database on a server by setting its name, user or URL.
-    /// If it returns false, a deployment leaves the database's existing datasource unchanged.
+    /// Returns true if the plan sets a name, user or URL for this database. A deployment does not
+    /// change the datasource of a database that has none of them.
     bool isPlanned() const
     {
         return !isEmbedded && !(name.isEmpty() && user.isEmpty() && url.isEmpty());
@@ -145,8 +145,8 @@ struct Databases {
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
-    /// The settings that are common to the nodes' local registry databases. Each node has its own
-    /// such database, whose name is in NodePlan::database.
+    /// The default settings for the local registries. A local registry is a database that each node
+    /// has for itself; its name is in NodePlan::database.
     Database local;
     QJsonObject unknownKeys;
 
@@ -155,7 +155,8 @@ struct Databases {
 
 /// Describes how the nodes mount the shared registry.
 struct RegistryPlan {
-    /// The path in the shared registry to which /_system/config is mapped.
+    /// The path in the shared registry database at which the nodes store their /_system/config
+    /// tree.
     QString configPath;
     std::optional<MountKind> mount;
     QJsonObject unknownKeys;
@@ -202,8 +203,8 @@ struct DeploymentSyncPlan {
 
 struct ClusterSettings {
     QString domain;
-    /// If set, only nodes with this role are listed as well-known cluster members in axis2.xml.
-    /// Otherwise each node lists all other nodes.
+    /// The role of the nodes that a starting node contacts to join the cluster (the well-known
+    /// members in axis2.xml). If no role is set, each node contacts all other nodes.
     std::optional<Role> wellKnownMembers;
     Membership membership = Membership::Wka;
     /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
@@ -217,8 +218,8 @@ struct SparkPlan {
     /// The master URL of an external Spark cluster. If it is empty, the analyzer nodes run Spark.
     QString master;
     int masterCount = 1;
-    /// The path of a symbolic link to the installation folder, identical on all analyzer nodes.
-    /// Empty if no link is used.
+    /// The path of a symbolic link to the installation folder. The link gives Spark the same path
+    /// on all analyzer nodes. Empty if no link is used.
     QString symbolicLink;
     QJsonObject unknownKeys;
 
@@ -248,23 +249,24 @@ struct NodePlan {
     QString managementHostName;
     /// The name of the database that holds the node's local registry (datasource WSO2_CARBON_DB).
     QString database;
-    // If set, the database user, schema and URL below override Databases::local for this node.
+    // The next three members override the default user, schema and URL of the node's local registry
+    // database. An empty value keeps the default.
     QString databaseUser;
     QString databaseSchema;
     QString databaseUrl;
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// The path of a snapshot file, which is a copy of the node's current configuration files (see
-    /// pack/snapshot.h). If set, changes are based on that copy instead of the product pack.
+    /// The path of a file that contains a saved copy of the node's configuration files. If it is
+    /// set, a deployment modifies these files instead of those of the product pack.
     QString snapshot;
-    /// The ID of an existing node from which this node copies its configuration, keystores and jars
-    /// when it is first set up. The plan file calls this key "like".
+    /// The ID of an existing node that serves as a template: a new node copies its configuration,
+    /// keystores and jars. In the plan file, this setting is named "like".
     QString templateNodeId;
     QJsonObject unknownKeys;
 
-    /// Returns the path from which this computer reads the node's configuration: the snapshot file
-    /// (a saved copy) if the node has one, otherwise the installation folder.
+    /// Returns the path from which the node's configuration is read. This is the saved copy of its
+    /// configuration files if there is one, and otherwise the installation folder.
     const QString &filesPath() const { return snapshot.isEmpty() ? home : snapshot; }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
@@ -308,12 +310,12 @@ struct ClusterPlan {
 /// valid size or the result does not fit in an int.
 int heapSizeInMegabytes(const QString &heapSize);
 
-/// Returns true if the plan describes a single unclustered server: one node at 127.0.0.1, the
-/// address in the original files.
+/// Returns true if the plan describes a server without clustering, that is, a single node with the
+/// default address 127.0.0.1.
 bool isStandalone(const ClusterPlan &plan);
 
-/// Returns true if the node runs the event processor in high-availability (HA) mode. Only the first
-/// two receivers do, and only if the plan has at least two
+/// Returns true if the node is one of the two receivers that process events as a high-availability
+/// (HA) pair. The pair consists of the first two receivers in the plan
 /// (facts: event processing, two receivers).
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
@@ -325,8 +327,8 @@ bool isExternalSpark(const QString &master);
 /// rather than one of the plain jars of the public SVNKit release.
 bool isSvnKitBundle(const QString &path);
 
-/// Returns true if the plan needs the product pack (the zip from WSO2). Returns false only if the
-/// plan has nodes and each node has a snapshot, which is a saved copy of its configuration files.
+/// Returns true if the plan needs the product pack (the zip from WSO2). The pack is unnecessary
+/// only when every node has a saved copy of its configuration files. A plan without nodes needs it.
 bool needsProductPack(const ClusterPlan &plan);
 
 } // namespace das

@@ -144,7 +144,7 @@ QString connectionPlanKey(QLatin1StringView settingKey)
     return u"connections/*/"_s + settingKey;
 }
 
-QString wildcardFirstConnectionName(const ClusterPlan &plan, const QString &key)
+QString withConnectionWildcard(const ClusterPlan &plan, const QString &key)
 {
     const QString first = connectionPlanKey(plan.connection(), {});
     return key.startsWith(first) ? connectionPlanKey({}) + key.sliced(first.size()) : key;
@@ -180,29 +180,29 @@ QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node)
 
 ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    ClusterPlan filteredCopy = plan;
+    ClusterPlan reducedPlan = plan;
     const auto usesDifferentConnection = [&](const Database &database) {
         return plan.connectionOf(database).name != connection.name;
     };
     for (const SharedDatabase &sharedDatabase : kSharedDatabases) {
         if (usesDifferentConnection(plan.databases.*sharedDatabase.member))
-            filteredCopy.databases.*sharedDatabase.member = {.isEmbedded = true};
+            reducedPlan.databases.*sharedDatabase.member = {.isEmbedded = true};
     }
     const bool localRegistriesUseConnection = !usesDifferentConnection(plan.databases.local);
     bool serverHasAnyLocalRegistry = localRegistriesUseConnection;
-    for (NodePlan &node : filteredCopy.nodes) {
-        const bool serverHasNodeRegistry =
+    for (NodePlan &node : reducedPlan.nodes) {
+        const bool isRegistryOnServer =
             node.databaseUrl.isEmpty()
                 ? localRegistriesUseConnection
                 : isSameServer(connectionForUrl(node.databaseUrl, connection), connection);
-        serverHasAnyLocalRegistry |= serverHasNodeRegistry;
-        if (!serverHasNodeRegistry)
+        serverHasAnyLocalRegistry |= isRegistryOnServer;
+        if (!isRegistryOnServer)
             node.database.clear();
     }
     if (!serverHasAnyLocalRegistry)
-        filteredCopy.databases.local = {.isEmbedded = true};
-    filteredCopy.connections = {connection};
-    return filteredCopy;
+        reducedPlan.databases.local = {.isEmbedded = true};
+    reducedPlan.connections = {connection};
+    return reducedPlan;
 }
 
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection)
@@ -224,11 +224,11 @@ std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Sec
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection)
 {
-    Secrets filteredCopy = secrets;
-    filteredCopy.remove(kDatabasePasswordName);
+    Secrets connectionSecrets = secrets;
+    connectionSecrets.remove(kDatabasePasswordName);
     if (const std::optional<QString> password = findConnectionPassword(plan, secrets, connection))
-        filteredCopy.insert(kDatabasePasswordName, *password);
-    return filteredCopy;
+        connectionSecrets.insert(kDatabasePasswordName, *password);
+    return connectionSecrets;
 }
 
 QStringList databasePasswordNames(const ClusterPlan &plan)

@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// The key of the local registry under "databases" in the plan file. The local registry is the only
-/// database that each node has for itself.
+/// The JSON key in the plan file for the local registry, the database that each node has for
+/// itself.
 inline const QString kLocalRegistryKey = u"local"_s;
 /// The registry paths at which every node mounts the shared registry
 /// (facts: registry, shared registry).
@@ -35,15 +35,16 @@ enum class Presence : quint8 {
     Required,
     Optional,
     IfSet, ///< The key is optional, and is written only if its value differs from the default.
-    /// The key is required only if the enclosing object's "kind" has its first allowed value:
-    /// "hbase" for the event store, or "svn" for the deployment synchronizer.
+    /// The key is required if the plan uses the feature that it configures: HBase as the event
+    /// store, or Subversion for synchronizing artifacts. Otherwise it is optional.
     RequiredForHBaseOrSvn,
 };
 
 /// Describes a database that all nodes share.
 ///
-/// To add a shared database, add a member to Databases and a row to sharedDatabases(). Then extend
-/// home/home.cpp, which finds the database's datasource in an installation folder.
+/// To add a shared database:
+/// 1. Add a member to the struct Databases and a row to sharedDatabases().
+/// 2. In home/home.cpp, detect which datasource an installation uses for the new database.
 struct SharedDatabase {
     /// The key that identifies the database, such as "registry". It is used in the plan file and in
     /// the template variables of product profiles.
@@ -55,7 +56,8 @@ struct SharedDatabase {
     const char *title;
     /// The untranslated name for use inside a message, such as "the mounted registry".
     const char *nameInMessages;
-    /// An English description for generated files, such as "registry that all nodes mount".
+    /// A description of the database for generated files, such as "registry that all nodes mount".
+    /// It is never translated.
     QLatin1StringView purpose;
     TableCreationMethod tables = TableCreationMethod::ServerScript;
     /// The name of the configuration file that defines the database's datasource.
@@ -66,11 +68,12 @@ struct SharedDatabase {
     Presence presence = Presence::Required;
     /// False for an optional database, which is used only if the plan configures it.
     bool isMandatory = true;
-    /// True for the event store database, which is used only with EventStoreKind::Database.
+    /// True for the database that stores events. It is not used if the events are stored in HBase.
     bool isEventStoreDatabase = false;
     /// True if each node of a cluster may keep this database in its own embedded H2 file.
     bool mayBeEmbedded = false;
-    /// The ID prefixes of the products that have this database. Empty if all products have it.
+    /// Restricts the database to products whose ID starts with one of these prefixes. If both are
+    /// empty, every product has the database.
     std::array<QLatin1StringView, 2> productIdPrefixes = {};
 
     /// Returns true if the product with the ID `product` has this database.
@@ -83,61 +86,62 @@ struct SharedDatabase {
 /// Returns the descriptions of all shared databases, in the order of the plan file.
 std::span<const SharedDatabase> sharedDatabases();
 
-/// Returns the plan key of one setting of `connection`, such as "connections/main/port".
+/// Returns the JSON path of a connection's setting in the plan file, such as
+/// "connections/main/port".
 QString connectionPlanKey(const DatabaseConnection &connection, QLatin1StringView settingKey);
-/// Returns a path such as "connections/*/port", which addresses one setting of the plan's first
-/// connection. The "*" stands for that connection's name.
+/// Returns the JSON path of a setting of the plan's first connection, with "*" in place of the
+/// connection name. For example, "port" gives "connections/*/port".
 QString connectionPlanKey(QLatin1StringView settingKey);
 /// Replaces the name of the plan's first connection in `key` with "*". For example,
 /// "connections/main/port" becomes "connections/*/port". Returns any other key unchanged.
-QString wildcardFirstConnectionName(const ClusterPlan &plan, const QString &key);
+QString withConnectionWildcard(const ClusterPlan &plan, const QString &key);
 
-/// Returns the database of the node's local registry: Databases::local combined with the node's
-/// database name and overrides.
+/// Returns the settings of the node's own registry database. Values that the node does not set are
+/// taken from the defaults in Databases::local.
 Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
 /// Returns the JDBC URL of `database`. The database's own URL takes precedence over its connection.
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
 /// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
-/// Returns a copy of the plan that contains only `connection` and the databases on its server.
-/// Databases on other servers are marked as embedded, or their names are cleared.
+/// Returns a copy of the plan that is reduced to one database server, the server of `connection`.
+/// All other connections are removed, and their databases are marked as embedded or left unnamed.
 ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
-/// Returns the password of the connection's database user, or std::nullopt if `secrets` lacks it.
-/// A connection with the same server and user as the first connection falls back to its password.
+/// Returns the password of the connection's database user, or std::nullopt if it is unknown. If the
+/// connection has the same server and user as the plan's first connection, the first connection's
+/// password is the default.
 std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Secrets &secrets,
                                               const DatabaseConnection &connection);
-/// Returns the passwords to use with the single-connection plan from planForConnection(). Because
-/// `connection` is the first connection there, its password is stored as kDatabasePasswordName.
+/// Returns a copy of `secrets` in which the password of `connection` is the main database password.
+/// Use it together with planForConnection(), which makes `connection` the main connection.
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
 QStringList databasePasswordNames(const ClusterPlan &plan);
-/// Returns the password name for a database that has its own database user, such as
-/// "databases.users.password". `databaseKey` is a SharedDatabase::key or kLocalRegistryKey.
+/// Returns the name under which Secrets stores the password of a single database. For example, the
+/// key "users" gives "databases.users.password".
 QString databasePasswordName(const QString &databaseKey);
 /// Returns the password names, such as "databases.users.password", of the databases that have their
 /// own database user. These passwords are optional and default to the connection's password.
 QStringList perDatabasePasswordNames(const ClusterPlan &plan);
-/// Converts a password name into the setting path that issues use to refer to it. For example,
-/// "databases.users.password" becomes "databases/users/password".
+/// Converts a password name to a setting path, so that an issue can point to the password. For
+/// example, "databases.users.password" becomes "databases/users/password".
 QString planKeyForPassword(const QString &passwordName);
-/// Returns the name of the database on its server. On Oracle, where each database is a user, the
-/// name defaults to the user name.
+/// Returns the name of the database. On Oracle, an empty name defaults to the database user,
+/// because Oracle keeps each user's tables in a schema of the same name.
 QString databaseNameOf(const ClusterPlan &plan, const Database &database);
-/// Returns the database user for `database`: its own user if set, otherwise the connection's user.
-/// On Oracle, the database name takes precedence over the connection's user.
+/// Returns the user that signs in to `database`. If the database has no user of its own, returns
+/// the connection's user, or on Oracle the database name if there is one.
 QString databaseUserOf(const ClusterPlan &plan, const Database &database);
 /// Returns the database user for the node's local registry.
 QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node);
 
-/// Returns the path in the shared registry to which new plans map /_system/config, or an empty
-/// string if the product keeps that path.
+/// Returns the default location of the config registry within the shared registry database. Returns
+/// an empty string if the product uses the standard location, /_system/config.
 ///
-/// The analytics servers of API Manager, Identity Server and ESB may share a registry database with
-/// their main product. They get a separate path so that they do not overwrite that product's
-/// /_system/config (facts: registry, config registry).
+/// Analytics add-ons, such as API Manager Analytics, get a separate location so that they do not
+/// overwrite the configuration of their main product (facts: registry, config registry).
 QString defaultConfigPath(const QString &product);
 
 /// Returns the database name for each entry of sharedDatabases(), including unused databases.

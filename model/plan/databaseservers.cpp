@@ -9,16 +9,18 @@ namespace das {
 
 namespace {
 
-/// A database that overrides its connection with its own JDBC URL.
+/// A database for which the plan specifies a complete JDBC URL instead of a host and port.
 struct DatabaseWithUrl {
     QString databaseKey;
     Database database;
 };
 
-/// A plan with an added connection for each server that appears only in a JDBC URL.
+/// A copy of a plan in which every database server has a connection, even if the original plan
+/// mentions the server only in a JDBC URL.
 struct PlanWithUrlConnections {
     ClusterPlan plan;
-    /// For each added connection, the first database whose URL refers to that server.
+    /// For each connection that was added to the plan, the database whose JDBC URL it was created
+    /// from.
     QList<DatabaseWithUrl> databasesOfAddedConnections;
 
     /// Returns the name of the plan's connection to the database server in `url`.
@@ -36,8 +38,8 @@ struct PlanWithUrlConnections {
             });
         if (existingConnection != plan.connections.end())
             return existingConnection->name;
-        // If `baseConnection` has neither a host nor a URL yet, fill it in with this server instead
-        // of adding another connection.
+        // If `baseConnection` does not name a server yet, reuse it for the server in `url` instead
+        // of adding a connection.
         const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
@@ -97,8 +99,8 @@ PlanWithUrlConnections addConnectionsForUrls(const ClusterPlan &plan)
     return extendedPlan;
 }
 
-/// Sets the credentials for a database server that has no connection in the plan. They are taken
-/// from `databaseWithUrl`, the database whose JDBC URL names that server.
+/// Sets the user and password of `server` to those of the database `databaseWithUrl`. This is
+/// needed for a server that the plan mentions only in that database's JDBC URL.
 void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databaseWithUrl,
                           DatabaseServer &server)
 {
@@ -123,7 +125,8 @@ ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
     auto [extendedPlan, databasesOfAddedConnections] = addConnectionsForUrls(plan);
-    // Restore the original JDBC URLs, because those are the URLs that the nodes connect to.
+    // addConnectionsForUrls() has cleared the databases' JDBC URLs. Restore them, because the nodes
+    // connect with exactly these URLs.
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         (extendedPlan.databases.*sharedDatabase.member).url =
             (plan.databases.*sharedDatabase.member).url;

@@ -18,14 +18,14 @@ struct DatabaseServer {
     Secrets secrets;
 };
 
-/// Returns every database server that the plan refers to in a connection or a JDBC URL.
+/// Returns all database servers that the plan uses, each with its passwords.
 ///
-/// If a server appears only in a database's JDBC URL, its sign-in password is that of the
-/// database's user. This prevents another user's password from being sent to that server.
+/// A server that appears only in the JDBC URL of a database gets the password of that database's
+/// user, so that it never receives another user's password.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
-/// Detects database types that the WSO2 products support but DAS Setup does not. Returns "jdbc:db2"
-/// or "jdbc:h2" if all cluster-wide databases of the connection have such URLs, or an empty string.
+/// Returns "jdbc:db2" or "jdbc:h2" if the shared databases of the connection all use DB2 or H2,
+/// which DAS Setup does not support. Otherwise returns an empty string.
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or

@@ -142,10 +142,12 @@ constexpr StrictModeWorkaround kMySqlStrictMode{
     "case $(mysql -N -h %1 -P %2 -u %3 -e 'SELECT VERSION()') in\n"
     "5.[0-6].* | *MariaDB*)\n%4\n;;\n*)\n%5\n;;\nesac\n"_L1};
 
-// The supported database server types (facts: databases, drivers). MySQL's default URL parameters:
-// - disable TLS, because Connector/J 5.1 has no TLS version that current Java accepts;
-// - allow fetching the server's public key, which the sign-in to MySQL 8 needs;
-// - select UTF-8, so that user names may contain non-Latin letters.
+// The supported database server types (facts: databases, drivers).
+//
+// The default URL parameters for MySQL have these reasons:
+// - useSSL=false: Connector/J 5.1 supports no TLS version that current Java accepts.
+// - allowPublicKeyRetrieval=true: signing in to MySQL 8 requires the server's public key.
+// - characterEncoding=UTF-8: user names may contain non-Latin letters.
 constexpr std::array kDatabaseTypes{
     DatabaseType{"mysql"_L1,
                  "MySQL"_L1,
@@ -173,8 +175,8 @@ constexpr std::array kDatabaseTypes{
                  readStandardUrl,
                  mySqlClientCommand,
                  mySqlCreationSql},
-    // The validation query ends with COMMIT, so that an idle pooled
-    // connection holds no transaction.
+    // PostgreSQL's connection test query ends with COMMIT, so that idle connections in the pool do
+    // not keep a transaction open.
     DatabaseType{
         "postgresql"_L1,
         "PostgreSQL"_L1,

@@ -53,20 +53,24 @@ QString effectiveHost(const DatabaseConnection &connection);
 /// Returns the connection's hosts in failover order. The list always has at least one entry.
 QList<DatabaseHost> hostsOf(const DatabaseConnection &connection);
 
-/// Describes how to create the tables on a server in strict mode. Such a server rejects the zero
-/// dates (0000-00-00) in the older SQL scripts (facts: databases, mysql scripts).
+/// Describes how to create the tables on MySQL in strict mode. A workaround is needed because
+/// WSO2's older SQL scripts contain zero dates (0000-00-00), which strict mode rejects
+/// (facts: databases, mysql scripts).
 struct StrictModeWorkaround {
-    /// The path of the SQL script for strict servers. Not every product pack contains it.
+    /// The path of the SQL script that works in MySQL's strict mode. Some product packs lack it.
     QLatin1StringView script;
-    /// The untranslated name of the server versions that reject zero dates.
+    /// The server versions that reject the date 0000-00-00, as untranslated text for messages, such
+    /// as "MySQL 5.7 or newer".
     const char *strictServerVersions;
-    /// The untranslated name of the server versions that accept zero dates.
+    /// The server versions that accept the date 0000-00-00, as untranslated text for messages, such
+    /// as "MySQL 5.6".
     const char *lenientServerVersions;
-    /// A comment for generated SQL that explains which table script suits which server version. The
-    /// placeholders {newer} and {older} are replaced with the two scripts.
+    /// The text of an SQL comment that tells the administrator which script to run on which MySQL
+    /// version. The placeholders {newer} and {older} are replaced with the script paths.
     QLatin1StringView scriptChoiceComment;
-    /// A comment for generated SQL if the product pack has only the older table script. It explains
-    /// that the script, inserted at {older}, must run with strict mode turned off.
+    /// The text of an SQL comment that tells the administrator to turn off MySQL's strict mode. It
+    /// is used if the product pack has no script for that mode. {older} is replaced with the script
+    /// path.
     QLatin1StringView disableStrictModeComment;
     /// A shell snippet that selects a command by server version. The arguments are %1 host, %2
     /// port, %3 user, %4 the command for older servers and %5 the command for newer servers.
@@ -96,8 +100,8 @@ struct DatabaseType {
     int port;
     /// The prefix of the server's JDBC URLs, such as "jdbc:mysql:".
     QLatin1StringView scheme;
-    /// The base name of the server's SQL scripts in a product
-    /// pack: "mssql" for dbscripts/mssql.sql.
+    /// The base name of WSO2's SQL scripts for this server type, such as "mssql" for
+    /// dbscripts/mssql.sql.
     QLatin1StringView scriptName;
     /// The name of the server setting that limits the number of connections.
     QLatin1StringView connectionLimitSetting;
@@ -109,7 +113,7 @@ struct DatabaseType {
     JarSource download;
     /// Optional advice on which JDBC driver version to install, for the README of a node bundle.
     QLatin1StringView driverVersionAdvice;
-    /// The Java class of the driver: first for older driver versions, then for newer ones.
+    /// The Java class names of the JDBC driver: index 0 for older drivers, index 1 for newer ones.
     std::array<QLatin1StringView, 2> driverClasses;
     /// The URL parameters that a new connection starts with.
     QLatin1StringView defaultUrlOptions;
@@ -119,8 +123,8 @@ struct DatabaseType {
     std::array<QChar, 2> quotes;
     /// True if the server separates data by user (schema) instead of by database, as Oracle does.
     bool usesUserAsDatabase;
-    /// The workaround for strict mode, or nullptr if all server versions accept the same scripts.
-    const StrictModeWorkaround *strictMode;
+    /// Describes how to create tables in MySQL's strict mode. Null for other server types.
+    const StrictModeWorkaround *strictModeWorkaround;
     /// The environment variable from which the server's command-line client reads the password.
     /// Empty if the client always prompts for the password.
     QLatin1StringView passwordVariable;
@@ -140,8 +144,8 @@ struct DatabaseType {
     /// character set latin1 instead of utf8.
     QString (*creationSql)(const DatabaseConnection &connection, const QString &database,
                            bool isLatin1);
-    /// True if the driver prefers a user in the JDBC URL to the user of the datasource
-    /// (facts: databases, sign-in).
+    /// True if a user name in the JDBC URL overrides the user name that is configured in the
+    /// datasource (facts: databases, sign-in).
     bool prefersUserInUrl = false;
     /// The URL keyword that specifies failover hosts, such as "failoverPartner". Empty if the URL
     /// accepts a comma-separated list of hosts.
@@ -152,8 +156,7 @@ struct DatabaseType {
 std::span<const DatabaseType> databaseTypes();
 /// Returns the server type of new plans, which is MySQL.
 const DatabaseType &defaultDatabaseType();
-/// Returns true for the type that covers MySQL and MariaDB. This type has additional validation
-/// rules, SQL scripts and connection checks.
+/// Returns true if `type` is MySQL, which includes MariaDB.
 bool isMySql(const DatabaseType &type);
 
 /// Returns the JDBC URL of the database named `database` on the connection's server.
@@ -172,12 +175,12 @@ bool isEmbeddedUrl(const QString &url);
 bool isSameUrl(const QString &url, const QString &other);
 /// Returns the user that the driver signs in with, given the JDBC URL and the user of a datasource.
 QString effectiveUser(const QString &url, const QString &user);
-/// Returns the JDBC driver class for `url`: the connection's class if it is set and the URL is not
-/// for another server type, otherwise the default class of the server type.
+/// Returns the JDBC driver class to use for `url`. This is the class that is set in `connection`.
+/// If none is set, or the URL is for another server type, it is that type's default class.
 QString driverClassOf(const DatabaseConnection &connection, const QString &url);
 
-/// A JDBC URL split only into a template and a database name. It represents URLs that are too
-/// complex for readJdbcUrl().
+/// A JDBC URL in which only the database name has been identified. It is the fallback for URLs that
+/// are too complex to parse completely.
 struct UrlTemplate {
     QString url; ///< The URL with the placeholder {database} in place of the database name.
     QString database;
@@ -188,9 +191,10 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
 /// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
-/// Copies the keystore password parameters from the JDBC URL `previousUrl` to `url`. They would
-/// otherwise be lost, because a plan stores no passwords. Returns `url` unchanged if it has no
-/// parameters or is for another server type.
+/// Returns `url` with the keystore password parameters of `previousUrl` appended. A plan stores no
+/// passwords, so a URL generated from it would otherwise lose them.
+///
+/// Returns `url` unchanged if it has no parameters or is for another server type.
 QString withKeystorePasswords(QString url, const QString &previousUrl);
 /// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);

@@ -76,7 +76,7 @@ std::optional<DatabaseUrl> readStandardUrl(const QString &url)
     const QRegularExpressionMatch match = urlPattern.match(url);
     DatabaseUrl parts;
     parts.type = databaseTypeOf(url);
-    // Reject URLs with a host selection mode after the scheme, such as jdbc:mysql:loadbalance://.
+    // Reject load-balancing and replication URLs, such as jdbc:mysql:loadbalance://.
     if (!match.hasMatch() || !url.startsWith(parts.type->scheme + u"//"_s))
         return std::nullopt;
     QStringList hosts;
@@ -262,8 +262,8 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
     if (type->usesUserAsDatabase)
         return UrlTemplate{url, {}};
     QRegularExpressionMatch match = databaseInPathPattern.match(url);
-    for (const QRegularExpressionMatch &last : parameterPattern.globalMatch(url))
-        match = last;
+    for (const QRegularExpressionMatch &parameterMatch : parameterPattern.globalMatch(url))
+        match = parameterMatch;
     if (!match.hasMatch())
         return std::nullopt;
     return UrlTemplate{
@@ -273,12 +273,12 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 
 QString withoutUrlPassword(const QString &url)
 {
-    static const QRegularExpression password(u"(?<=://)([^/@:]*):[^/]*@"_s);
+    static const QRegularExpression userInfoPattern(u"(?<=://)([^/@:]*):[^/]*@"_s);
     static const QRegularExpression parameterPattern(
         u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression trailingSeparator(u"[?&;]\\z"_s);
-    const QString urlWithoutUserInfoPassword = QString(url).replace(password, u"\\1@"_s);
+    const QString urlWithoutUserInfoPassword = QString(url).replace(userInfoPattern, u"\\1@"_s);
     return parameterPattern.match(urlWithoutUserInfoPassword).hasMatch()
                ? QString(urlWithoutUserInfoPassword)
                      .remove(parameterPattern)
@@ -301,9 +301,8 @@ QString withKeystorePasswords(QString url, const QString &previousUrl)
 
 bool isEmbeddedUrl(const QString &url)
 {
-    // Matches the H2 URLs that several nodes can share: a TCP or SSL URL, or AUTO_SERVER with an
-    // absolute path. AUTO_SERVER alone is not enough, because WSO2's default URLs use it with a
-    // relative path to each node's private file.
+    // Matches the URLs of H2 databases that several nodes can share: TCP and SSL URLs, and
+    // AUTO_SERVER URLs with an absolute path. A relative path refers to each node's private file.
     static const QRegularExpression multiNodeH2UrlPattern(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
     return url.startsWith("jdbc:h2:"_L1) && !multiNodeH2UrlPattern.match(url).hasMatch();

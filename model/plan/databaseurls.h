@@ -10,8 +10,8 @@ namespace das {
 QString buildStandardUrl(const DatabaseConnection &connection, const QString &database);
 /// Parses a URL in the form of buildStandardUrl(). Returns std::nullopt for any other form.
 std::optional<DatabaseUrl> readStandardUrl(const QString &url);
-/// Parses a URL like readStandardUrl(), and moves the
-/// currentSchema parameter to DatabaseUrl::schema.
+/// Parses a PostgreSQL JDBC URL. The value of the currentSchema parameter is returned in
+/// DatabaseUrl::schema. Returns std::nullopt if the form of the URL is not supported.
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url);
 /// Builds an Oracle URL such as "jdbc:oracle:thin:@db1:1521/service". If the connection has no
 /// service name, the URL ends in ":" and the SID instead.

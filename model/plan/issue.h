@@ -17,7 +17,7 @@ enum class Severity : quint8 { Hint, Warning, Error };
 /// Returns the untranslated name of the severity: "hint", "warning" or "error".
 QString severityName(Severity severity);
 
-/// A location in a text file: the line where a value is, or where a missing value belongs.
+/// A file and line number that an issue refers to.
 struct Place {
     QString file;    ///< The path of the file. Empty if no file is involved.
     qint64 line = 0; ///< The 1-based line number, or 0 if no line applies.

@@ -81,8 +81,7 @@ public:
     bool EndArray(rapidjson::SizeType) { return closeContainer(); }
 
 private:
-    /// Returns the line of the current token. The stream is positioned just after the token, and a
-    /// JSON token never spans lines.
+    /// Returns the line number of the JSON token that the parser has just read.
     int currentLine()
     {
         const qsizetype end = std::min(qsizetype(m_stream.Tell()), m_jsonBytes.size());

@@ -45,9 +45,8 @@ private:
 /// already takes seconds at this size.
 constexpr std::size_t kMaxNodes = 5000;
 
-/// Reads one JSON object of a plan file into the matching struct, such as a NodePlan.
-/// visitPlanSection() calls this visitor for each member. unknownKeys() returns the JSON keys that
-/// were not read.
+/// Reads one JSON object of a plan file into the matching struct, such as a NodePlan. It is the
+/// visitor that visitPlanSection() calls for each member of the struct.
 class ObjectReader {
 public:
     ObjectReader(ReadErrorRecorder &errors, const JsonNode &node, QString path)
@@ -61,9 +60,10 @@ public:
                                         Text::tr("must be a JSON object: {...}"));
     }
 
-    /// Returns the value of `key`, or an invalid QVariant if the key is absent. Records an error if
-    /// the value's type differs from that of `prototype`, or if the value is not in
-    /// `allowedValues`. An empty `allowedValues` accepts any value.
+    /// Returns the value of `key`, or an invalid QVariant if the key is absent.
+    ///
+    /// Records an error if the value does not have the same type as `prototype`. If `allowedValues`
+    /// is not empty, a value that it does not list is an error too.
     QVariant value(QLatin1StringView key, const QVariant &prototype,
                    const QStringList &allowedValues = {}, Presence presence = Presence::Required)
     {
@@ -98,10 +98,11 @@ public:
     }
     void settings(auto &section)
     {
-        const SettingAccessor &kind = settingsOf(section).front().accessor;
+        const SettingAccessor &kindAccessor = settingsOf(section).front().accessor;
         for (const Setting &setting : settingsOf(section)) {
-            const bool isRequired = setting.presence == Presence::RequiredForHBaseOrSvn &&
-                                    kind.read(&section) == kind.allowedValues().first();
+            const bool isRequired =
+                setting.presence == Presence::RequiredForHBaseOrSvn &&
+                kindAccessor.read(&section) == kindAccessor.allowedValues().first();
             readSetting(setting, &section, isRequired ? Presence::Required : setting.presence);
         }
     }
@@ -295,37 +296,38 @@ int readFormatVersion(ObjectReader &root, const JsonNode &tree)
     return version;
 }
 
-void readVersion1DatabaseNames(ObjectReader &names, ClusterPlan &plan)
+void readVersion1DatabaseNames(ObjectReader &namesReader, ClusterPlan &plan)
 {
     const QString server = plan.connection().name;
     for (const SharedDatabase &shared : sharedDatabases()) {
         Database &database = plan.databases.*shared.member;
         const Presence presence = shared.isNeededBy(plan) ? Presence::Required : Presence::Optional;
         if (shared.presence == Presence::Required || shared.isEventStoreDatabase)
-            database.name = names.value(shared.key, QString(), {}, presence).toString();
+            database.name = namesReader.value(shared.key, QString(), {}, presence).toString();
         if (!database.name.isEmpty())
             database.connection = server;
     }
     plan.databases.local.connection = server;
 }
 
-/// Reads format version 1, which has a single server under the key "mysql" and only
-/// a name for each database.
+/// Reads a plan file in the old format version 1. That format has a single database server, under
+/// the key "mysql", and stores only the name of each database.
 void readVersion1(ObjectReader &root, ClusterPlan &plan)
 {
-    const QLatin1StringView server = defaultDatabaseType().name;
+    const QLatin1StringView serverKey = defaultDatabaseType().name;
     root.settings(plan);
-    root.object(server, plan.connection(), [&plan, server](ObjectReader &reader, auto &connection) {
-        connection.name = server;
-        // Skip the first setting, "type", which version 1 does not have.
-        for (const Setting &setting : settingsOf(connection).subspan(1)) {
-            if (setting.presence != Presence::IfSet)
-                reader.readSetting(setting, &connection, setting.presence);
-        }
-        reader.object("databases"_L1, plan.databases, [&plan](ObjectReader &names, auto &) {
-            readVersion1DatabaseNames(names, plan);
+    root.object(
+        serverKey, plan.connection(), [&plan, serverKey](ObjectReader &reader, auto &connection) {
+            connection.name = serverKey;
+            // Skip the first setting, "type", which version 1 does not have.
+            for (const Setting &setting : settingsOf(connection).subspan(1)) {
+                if (setting.presence != Presence::IfSet)
+                    reader.readSetting(setting, &connection, setting.presence);
+            }
+            reader.object("databases"_L1, plan.databases, [&plan](ObjectReader &names, auto &) {
+                readVersion1DatabaseNames(names, plan);
+            });
         });
-    });
     visitSectionsAfterDatabases(root, plan);
 }
 

@@ -28,33 +28,33 @@ constexpr SettingAccessor kMemberAccessor{
         target = value.value<std::remove_reference_t<decltype(target)>>();
     }};
 
-template <const auto &words>
+template <const auto &keywordTable>
 QStringList keywordsOf()
 {
     QStringList keywords;
-    for (const auto &entry : words)
+    for (const auto &entry : keywordTable)
         keywords.append(entry.word);
     return keywords;
 }
 
-/// Accesses an enumeration member through its keywords. Reading a value that has no keyword returns
-/// an empty string, and writing an unknown keyword changes nothing.
-template <auto member, const auto &words>
+/// Reads and writes an enum member as its keyword in the plan file, such as "svn". A value without
+/// a keyword is read as an empty string. Writing an unknown keyword changes nothing.
+template <auto member, const auto &keywordTable>
 constexpr SettingAccessor kKeywordAccessor{
     [](const void *section) {
-        for (const auto &entry : words) {
+        for (const auto &entry : keywordTable) {
             if (memberOfPlanStruct(section, member) == entry.value)
                 return QVariant(QString(entry.word));
         }
         return QVariant(QString());
     },
     [](void *section, const QVariant &word) {
-        for (const auto &entry : words) {
+        for (const auto &entry : keywordTable) {
             if (word.toString() == entry.word)
                 memberOfPlanStruct(section, member) = entry.value;
         }
     },
-    keywordsOf<words>};
+    keywordsOf<keywordTable>};
 
 constexpr SettingAccessor kNodeRolesAccessor{
     [](const void *node) {

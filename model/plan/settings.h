@@ -38,8 +38,8 @@ struct Setting {
     int maximum = 65535;
 };
 
-/// Returns the settings of the argument's type, in the order of the plan file. The argument only
-/// selects the overload.
+/// Returns the descriptions of all settings of a plan struct, in the order of the plan file. The
+/// argument only selects the overload; its value is ignored.
 std::span<const Setting> settingsOf(const ClusterPlan &);
 std::span<const Setting> settingsOf(const DatabaseConnection &);
 std::span<const Setting> settingsOf(const Database &);
@@ -51,8 +51,8 @@ std::span<const Setting> settingsOf(const SparkPlan &);
 std::span<const Setting> settingsOf(const EventProcessorPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
-/// Passes the plan's sections from "eventStore" to "nodes" to `visitor`, in file order. The readers
-/// of both plan file versions use this function, because these sections are the same in both.
+/// Visits the sections that follow the databases in a plan file. It is a separate function because
+/// these sections are the same in format versions 1 and 2.
 void visitSectionsAfterDatabases(auto &visitor, auto &plan)
 {
     visitor.object("eventStore"_L1, plan.eventStore);

@@ -14,19 +14,22 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     if (!runsSparkWorker(plan, node))
         return {};
     static const QRegularExpression trailingSlashes(u"/+\\z"_s);
-    const auto homeOf = [](const NodePlan &of) { return QString(of.home).remove(trailingSlashes); };
-    QStringList homes;
-    QStringList homesOnHost{homeOf(node)};
+    const auto normalizedHomePath = [](const NodePlan &nodePlan) {
+        return QString(nodePlan.home).remove(trailingSlashes);
+    };
+    QStringList linkPaths;
+    QStringList pathsOnSameHost{normalizedHomePath(node)};
     for (const NodePlan &other : plan.nodes) {
-        const QString home = homeOf(other);
+        const QString home = normalizedHomePath(other);
         if (!node.ip.isEmpty() && other.ip == node.ip)
-            homesOnHost.append(home);
+            pathsOnSameHost.append(home);
         else if (other.roles.testFlag(Role::Analyzer) && home.startsWith(u'/'))
-            homes.append(home);
+            linkPaths.append(home);
     }
-    homes.removeDuplicates();
-    homes.removeIf([&homesOnHost](const QString &home) { return homesOnHost.contains(home); });
-    return homes;
+    linkPaths.removeDuplicates();
+    linkPaths.removeIf(
+        [&pathsOnSameHost](const QString &home) { return pathsOnSameHost.contains(home); });
+    return linkPaths;
 }
 
 } // namespace das

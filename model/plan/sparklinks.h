@@ -12,9 +12,9 @@ bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns the paths at which `node` needs a symbolic link to its installation folder.
 ///
-/// The paths are the installation folders of the analyzers on other hosts. The links are needed
-/// because the leading analyzer sends its own file paths to the Spark executors on all nodes
-/// (facts: spark, different folders). Paths that are real folders on the node's host are omitted.
+/// The Spark driver sends its own file paths to the executors on all analyzer nodes. Each analyzer
+/// therefore needs a link at the installation path of every other analyzer, unless that path
+/// already exists on its host (facts: spark, different folders).
 QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node);
 
 } // namespace das
