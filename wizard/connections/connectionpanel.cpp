@@ -26,7 +26,7 @@ constexpr qsizetype kMaxResultRows = 12;
 ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetup &setup,
                                  QWidget *parent)
     : QWidget(parent),
-      m_tests(ConnectionTests::of(session)),
+      m_connectionTests(ConnectionTests::of(session)),
       m_setup(setup),
       m_testButton(newButton({}, u"testConnectionButton"_s)),
       m_statusLabel(new SecondaryLabel),
@@ -37,14 +37,14 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetu
     m_statusLabel->setScale(0.9);
     m_resultsView->setObjectName(u"testConnectionResults"_s);
     auto *layout = newLayout<QVBoxLayout>(this);
-    auto *line = newLayout<QHBoxLayout>();
-    line->addWidget(m_testButton);
-    line->addWidget(m_statusLabel, 1);
-    layout->addLayout(line);
+    auto *buttonLayout = newLayout<QHBoxLayout>();
+    buttonLayout->addWidget(m_testButton);
+    buttonLayout->addWidget(m_statusLabel, 1);
+    layout->addLayout(buttonLayout);
     layout->addWidget(m_resultsView);
     connect(m_testButton, &QPushButton::clicked, this, &ConnectionPanel::startOrStopTests);
     connect(m_resultsView, &ConnectionResults::fixRequested, this, &ConnectionPanel::applyFix);
-    connect(&m_tests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
+    connect(&m_connectionTests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
     connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::refresh);
     refresh();
 }
@@ -66,14 +66,14 @@ void ConnectionPanel::start()
     if (testCounts.targets == 0 || testCounts.running > 0)
         return;
     m_statusNote.clear();
-    const QStringList missingPasswordNames = m_tests.missingPasswords(m_setup.probes);
+    const QStringList missingPasswordNames = m_connectionTests.missingPasswords(m_setup.probes);
     m_needsPassword = !missingPasswordNames.isEmpty();
     if (m_needsPassword) {
         refresh();
         emit passwordRequired(planKeyForPassword(missingPasswordNames.first()));
         return;
     }
-    m_tests.start(m_setup.probes);
+    m_connectionTests.start(m_setup.probes);
     emit started();
 }
 
@@ -87,17 +87,17 @@ void ConnectionPanel::showNote(const QString &note)
 void ConnectionPanel::startOrStopTests()
 {
     if (counts().running > 0)
-        m_tests.stop(m_setup.probes);
+        m_connectionTests.stop(m_setup.probes);
     else
         start();
 }
 
 void ConnectionPanel::refresh()
 {
-    const QList<ConnectionTest> tests = m_tests.tests(m_setup.probes);
+    const QList<ConnectionTest> tests = m_connectionTests.tests(m_setup.probes);
     const ConnectionCounts testCounts = counts();
     const bool isRunning = testCounts.running > 0;
-    if (isRunning || m_tests.missingPasswords(m_setup.probes).isEmpty())
+    if (isRunning || m_connectionTests.missingPasswords(m_setup.probes).isEmpty())
         m_needsPassword = false;
     if (isRunning)
         m_statusNote.clear();
@@ -131,7 +131,7 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
         return m_statusNote;
     qsizetype finishedCount = 0;
     qsizetype totalCount = 0;
-    for (const ConnectionTest &test : m_tests.tests(m_setup.probes)) {
+    for (const ConnectionTest &test : m_connectionTests.tests(m_setup.probes)) {
         totalCount += m_setup.isGroupedByServer ? 1 : test.task.checks.size();
         finishedCount += m_setup.isGroupedByServer ? (test.state == TestState::Running ? 0 : 1)
                                                    : test.reports.size();
@@ -143,10 +143,10 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
 
 void ConnectionPanel::announceTestResult(const ConnectionCounts &counts)
 {
-    const QString resultText = counts.failed > 0    ? failedTestsText(counts.failed)
-                               : counts.warned > 0  ? tr("Passed with warnings.")
-                               : counts.stopped > 0 ? tr("Some tests were skipped.")
-                                                    : tr("All tests passed.");
+    const QString resultText = counts.failed > 0         ? failedTestsText(counts.failed)
+                               : counts.warned > 0       ? tr("Passed with warnings.")
+                               : counts.stoppedCount > 0 ? tr("Some tests were skipped.")
+                                                         : tr("All tests passed.");
     m_statusLabel->setAccessibleName(m_statusLabel->text() + u' ' + resultText);
     announce(*m_statusLabel, m_statusLabel->accessibleName());
 }

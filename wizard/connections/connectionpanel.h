@@ -17,8 +17,7 @@ struct ConnectionPanelSetup {
 
     /// The kinds of connection test (probes) to run, by name, such as "hbase".
     QStringList probes;
-    /// If true, the results and the progress are shown per tested server. If false, they are shown
-    /// per check, which is one step in the test of a server.
+    /// If true, the panel groups the results by server. If false, it lists every test step.
     bool isGroupedByServer = false;
     /// The sentence that ends the status line after a test, such as "Nothing was changed."
     QString nothingChangedMessage;
@@ -34,15 +33,15 @@ public:
     ConnectionPanel(PlanSession &session, const ConnectionPanelSetup &setup,
                     QWidget *parent = nullptr);
 
-    /// Adds the panel to `form`. The form scrolls to the panel when a test starts, and again when
-    /// the test ends if the panel still has the keyboard focus.
+    /// Adds the panel to `form`, and makes the form scroll to the panel when a test starts. The
+    /// form scrolls there again when the test ends, unless the focus has left the panel.
     void addTo(Form &form);
     /// Starts the tests unless they are running. If a password is missing, emits
     /// passwordRequired() instead.
     void start();
     /// Shows `note` in the status line until the next test starts.
     void showNote(const QString &note);
-    ConnectionCounts counts() const { return m_tests.counts(m_setup.probes); }
+    ConnectionCounts counts() const { return m_connectionTests.counts(m_setup.probes); }
     QPushButton *button() const { return m_testButton; }
 
 signals:
@@ -61,7 +60,7 @@ private:
     void announceTestResult(const ConnectionCounts &counts);
     void applyFix(const ConnectionRow &row);
 
-    ConnectionTests &m_tests;
+    ConnectionTests &m_connectionTests;
     ConnectionPanelSetup m_setup;
     QPushButton *m_testButton;
     SecondaryLabel *m_statusLabel;

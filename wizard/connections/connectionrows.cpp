@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// Sets the icon and status text of a result row. If the settings have changed since the test, the
-/// row shows "test outdated" instead.
+/// Sets the icon and status text of a row in the test results. An outdated row, whose settings were
+/// edited after the test, always gets the status "test outdated".
 void setStatusIcon(ConnectionRow &row, const QString &icon, const QString &statusText)
 {
     row.icon = row.isOutdated ? u"todo"_s : icon;
@@ -36,8 +36,8 @@ void setStatus(ConnectionRow &row, ProbeStatus status)
     setStatusIcon(row, u"skipped"_s, Text::tr("skipped"));
 }
 
-/// Fills in the row of a connection check that has no result yet, because the check is running, is
-/// waiting or was stopped.
+/// Sets the row's text to "testing", "waiting" or "not tested: stopped". This is used for a test
+/// step that has no result.
 void setPendingStatus(ConnectionRow &row, TestState state, bool isCheckInProgress)
 {
     if (state != TestState::Running) {
@@ -109,7 +109,7 @@ QString prefixWithServerName(const ConnectionTest &test, const QString &summary)
 }
 
 /// Returns one row that summarizes all checks of a server that has no warnings or failures so far.
-ConnectionRow overviewRowForTarget(const ConnectionTest &test)
+ConnectionRow overviewRowForServer(const ConnectionTest &test)
 {
     ConnectionRow row{.title = probeTitle(test.task.probe),
                       .toolTip = checkResultsToolTip(test),
@@ -132,7 +132,7 @@ ConnectionRow overviewRowForTarget(const ConnectionTest &test)
     return row;
 }
 
-QList<ConnectionRow> rowsForTarget(const ConnectionTest &test)
+QList<ConnectionRow> rowsForServer(const ConnectionTest &test)
 {
     QList<ConnectionRow> rows;
     for (const ProbeReport &report : test.reports) {
@@ -144,18 +144,18 @@ QList<ConnectionRow> rowsForTarget(const ConnectionTest &test)
         row.toolTip = checkResultsToolTip(test);
         rows.append(row);
     }
-    return rows.isEmpty() ? QList<ConnectionRow>{overviewRowForTarget(test)} : rows;
+    return rows.isEmpty() ? QList<ConnectionRow>{overviewRowForServer(test)} : rows;
 }
 
-/// Returns a summary row, such as "188 passed", that has the text `text` and the status of
-/// `rowWithStatus`.
-ConnectionRow summaryRow(const ConnectionRow &rowWithStatus, const QString &text)
+/// Returns a row with a summary text such as "188 passed". The icon, status and title are copied
+/// from `statusSourceRow`.
+ConnectionRow summaryRow(const ConnectionRow &statusSourceRow, const QString &text)
 {
-    return {.icon = rowWithStatus.icon,
-            .statusText = rowWithStatus.statusText,
-            .title = rowWithStatus.title,
+    return {.icon = statusSourceRow.icon,
+            .statusText = statusSourceRow.statusText,
+            .title = statusSourceRow.title,
             .text = text,
-            .isOutdated = rowWithStatus.isOutdated};
+            .isOutdated = statusSourceRow.isOutdated};
 }
 
 bool isWithoutProblem(const ConnectionRow &row)
@@ -177,7 +177,8 @@ QList<ConnectionRow> summarizeByStatus(const QList<ConnectionRow> &rows)
     return summaries;
 }
 
-/// Limits the list to `maxRows` rows. Problems come first, and summary rows count the other rows.
+/// Shortens a list of test results that has more than `maxRows` rows. Warnings and failures move to
+/// the top, and the other results are collapsed into rows such as "188 passed".
 QList<ConnectionRow> limitRows(QList<ConnectionRow> rows, qsizetype maxRows)
 {
     if (rows.size() <= maxRows)
@@ -226,7 +227,7 @@ QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         if (test.state != TestState::Untested)
-            rows.append(rowsForTarget(test));
+            rows.append(rowsForServer(test));
     }
     return limitRows(rows, maxRows);
 }

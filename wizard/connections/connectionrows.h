@@ -16,8 +16,8 @@ struct ConnectionRow {
     QString toolTip = {};
     QString fixLabel = {};      ///< The text of the fix button; empty if the row has no button.
     QStringList databases = {}; ///< The databases that the fix button creates.
-    /// The database server setting that the row's "Copy setting" button copies to the clipboard,
-    /// such as "max_connections = 300".
+    /// The text that the "Copy setting" button puts on the clipboard. It is a recommended database
+    /// server setting, such as "max_connections = 300".
     QString settingToCopy = {};
     bool isOutdated = false; ///< Whether the tested settings have changed since the test.
 
@@ -38,8 +38,8 @@ QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype
 /// Formats a duration for display, such as "38 ms" or "3.0 s".
 QString durationText(std::chrono::milliseconds elapsedTime);
 
-/// Returns the string list that the test report recorded under `reportKey`, such as the database
-/// names under "missing". Returns an empty list if there is no such entry.
+/// Returns a list of strings from the details of a connection test report. For example, the key
+/// "missing" gives the names of the missing databases. The list is empty if the key is absent.
 QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey);
 
 /// Returns the display name of a kind of connection test: "HBase" for "hbase". Returns `probe`

@@ -59,13 +59,13 @@ QString progressText(const ConnectionCounts &counts, qsizetype finishedCount, qs
             .arg(totalCount);
     if (!counts.lastTestEndedAt.isValid())
         return {};
-    const QString time = QLocale().toString(counts.lastTestEndedAt.time(), u"HH:mm"_s);
+    const QString endTimeText = QLocale().toString(counts.lastTestEndedAt.time(), u"HH:mm"_s);
     if (counts.isStale)
-        return Text::tr("Changed since the test at %1").arg(time);
-    if (counts.stopped > 0)
-        return Text::tr("Stopped at %1. %2").arg(time, nothingChangedMessage);
+        return Text::tr("Changed since the test at %1").arg(endTimeText);
+    if (counts.stoppedCount > 0)
+        return Text::tr("Stopped at %1. %2").arg(endTimeText, nothingChangedMessage);
     return Text::tr("Tested at %1 in %2. %3")
-        .arg(time, durationText(counts.duration), nothingChangedMessage);
+        .arg(endTimeText, durationText(counts.duration), nothingChangedMessage);
 }
 
 } // namespace das

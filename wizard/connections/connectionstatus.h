@@ -5,27 +5,25 @@
 
 namespace das {
 
-/// Returns the titles of the services that the passwords in `passwordNames` belong to, such as
-/// "PostgreSQL, Subversion". The password names are defined in plan/secrets.h.
+/// Returns the names of the services that need the given passwords, such as
+/// "PostgreSQL, Subversion".
 QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames);
 
 /// Returns a text such as "1 connection failed".
 QString failedTestsText(int count);
 
-/// Returns a page's status for the wizard's step list. If a connection test has failed, a
-/// `pageStatus` of Complete or NotVisited becomes a warning; any other status is unchanged.
+/// Returns the status of a wizard page, changed to a warning if a connection test has failed. Only
+/// the states Complete and NotVisited are changed, so that the warning never hides an error.
 StepStatus statusWithFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts);
 
-/// Returns a page's status for the step list, like statusWithFailedTests(). In addition, a page
-/// with untested connections shows a text such as "2 connections not tested" and counts as not
-/// visited.
+/// Returns the status of a wizard page, taking its connection tests into account. A failed test
+/// gives a warning, and untested connections give a text such as "2 connections not tested".
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts);
 
 /// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."
 ///
-/// `finishedCount` and `totalCount` count checks or targets. `nothingChangedMessage`, such as
-/// "Nothing was changed.", is appended after the test has ended. Returns an empty string if no test
-/// has run.
+/// Returns an empty string if no test has run. After the test, the line ends with
+/// `nothingChangedMessage`, a sentence such as "Nothing was changed."
 QString progressText(const ConnectionCounts &counts, qsizetype finishedCount, qsizetype totalCount,
                      const QString &nothingChangedMessage);
 

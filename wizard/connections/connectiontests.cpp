@@ -17,7 +17,7 @@ namespace {
 constexpr auto kChangedSignalInterval = 100ms;
 /// The list of servers to test is rebuilt only after the user has stopped typing for this long,
 /// because rebuilding is slow for a thousand nodes.
-constexpr auto kTaskRebuildDelay = 300ms;
+constexpr auto kTestListRebuildDelay = 300ms;
 
 void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isStale)
 {
@@ -26,11 +26,11 @@ void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isSt
     if (test.state == TestState::Running)
         ++counts.running;
     if (test.state == TestState::Stopped)
-        ++counts.stopped;
+        ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // The "hosts" test only resolves host names, so it is not counted as an untested connection.
-    // It counts only if it has failed.
+    // A host name lookup (the "hosts" test) opens no connection. It therefore counts as "not
+    // passed" only if it has failed, and not if it has yet to run.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassedCount;
     if (worstReportStatus == ProbeStatus::Failed)
@@ -49,13 +49,13 @@ bool ConnectionTest::hasPassed() const
     return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
 }
 
-bool ConnectionTests::ProbeTestRun::isRunning() const
+bool ConnectionTests::ConnectionTestRun::isRunning() const
 {
     return std::ranges::any_of(
         tests, [](const ConnectionTest &test) { return test.state == TestState::Running; });
 }
 
-void ConnectionTests::ProbeTestRun::cancel()
+void ConnectionTests::ConnectionTestRun::cancel()
 {
     for (const auto &watcher : watchers)
         watcher->future().cancel();
@@ -77,16 +77,17 @@ ConnectionTests::ConnectionTests(PlanSession &session)
     m_changedSignalTimer.setSingleShot(true);
     m_changedSignalTimer.setInterval(kChangedSignalInterval);
     connect(&m_changedSignalTimer, &QTimer::timeout, this, &ConnectionTests::changed);
-    m_taskRebuildTimer.setSingleShot(true);
-    m_taskRebuildTimer.setInterval(kTaskRebuildDelay);
-    const auto refreshTasks = [this] {
+    m_testListRebuildTimer.setSingleShot(true);
+    m_testListRebuildTimer.setInterval(kTestListRebuildDelay);
+    const auto refreshTestList = [this] {
         invalidateTestCache();
         emit changed();
     };
-    connect(&m_taskRebuildTimer, &QTimer::timeout, this, refreshTasks);
-    connect(&session, &PlanSession::planChanged, &m_taskRebuildTimer, qOverload<>(&QTimer::start));
+    connect(&m_testListRebuildTimer, &QTimer::timeout, this, refreshTestList);
+    connect(&session, &PlanSession::planChanged, &m_testListRebuildTimer,
+            qOverload<>(&QTimer::start));
     connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::discardAllRuns);
-    connect(&session, &PlanSession::secretsChanged, this, refreshTasks);
+    connect(&session, &PlanSession::secretsChanged, this, refreshTestList);
 }
 
 void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
@@ -147,15 +148,16 @@ QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
 {
     QStringList passwordNames;
     for (const QString &probe : probesWithTargets(probes)) {
-        if (const QString key = firstMissingPasswordName(probe, input()); !key.isEmpty())
-            passwordNames.append(key);
+        if (const QString passwordName = firstMissingPasswordName(probe, input());
+            !passwordName.isEmpty())
+            passwordNames.append(passwordName);
     }
     return passwordNames;
 }
 
 void ConnectionTests::start(const QStringList &probes)
 {
-    // Rebuild the list of tests, so that the new run does not reuse state from the previous run.
+    // Discard the cached list of servers, so that the tests start from the current settings.
     invalidateTestCache();
     for (const QString &probe : probesWithTargets(probes)) {
         const auto run = m_latestRunByProbe.find(probe);
@@ -173,7 +175,7 @@ void ConnectionTests::stop(const QStringList &probes)
         const auto found = m_latestRunByProbe.find(probe);
         if (found == m_latestRunByProbe.end())
             continue;
-        ProbeTestRun &run = found->second;
+        ConnectionTestRun &run = found->second;
         run.cancel();
         for (qsizetype i = 0; i < run.tests.size(); ++i)
             endTest(probe, i, TestState::Stopped);
@@ -183,7 +185,7 @@ void ConnectionTests::stop(const QStringList &probes)
 
 void ConnectionTests::invalidateTestCache()
 {
-    m_taskRebuildTimer.stop();
+    m_testListRebuildTimer.stop();
     m_isTestCacheValid = false;
 }
 
@@ -221,16 +223,16 @@ QList<ConnectionTest> ConnectionTests::latestTests(const QString &probe) const
     return run == m_latestRunByProbe.end() ? cachedTestsByProbe().value(probe) : run->second.tests;
 }
 
-/// Returns whether the plan settings that the connection test `probe` uses have changed since that
-/// test last ran.
+/// Returns whether the user has changed the tested settings since the test last ran. `probe` is the
+/// kind of connection test, such as "hbase".
 bool ConnectionTests::isOutdated(const QString &probe) const
 {
     const auto run = m_latestRunByProbe.find(probe);
     return run != m_latestRunByProbe.end() && run->second.scope != probeScope(probe, input());
 }
 
-/// Returns those connection tests in `probes` for which the plan has a server or host name to test.
-/// An empty list stands for all connection tests.
+/// Returns the kinds of connection test, such as "hbase", that have at least one server or host
+/// name to test. If `probes` is not empty, only the kinds in that list are considered.
 QStringList ConnectionTests::probesWithTargets(const QStringList &probes) const
 {
     cachedTestsByProbe();
@@ -242,7 +244,7 @@ QStringList ConnectionTests::probesWithTargets(const QStringList &probes) const
 
 void ConnectionTests::startProbe(const QString &probe)
 {
-    ProbeTestRun &run = m_latestRunByProbe[probe];
+    ConnectionTestRun &run = m_latestRunByProbe[probe];
     run.cancel();
     run = {};
     run.scope = probeScope(probe, input());
@@ -257,12 +259,13 @@ void ConnectionTests::startProbe(const QString &probe)
 void ConnectionTests::watchTest(const QString &probe, qsizetype index,
                                 const QFuture<ProbeReport> &future)
 {
-    ProbeTestRun &run = m_latestRunByProbe[probe];
+    ConnectionTestRun &run = m_latestRunByProbe[probe];
     run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
     QFutureWatcher<ProbeReport> *watcher = run.watchers.back().get();
     connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
-            [this, watcher, probe, index](int result) {
-                m_latestRunByProbe[probe].tests[index].reports.append(watcher->resultAt(result));
+            [this, watcher, probe, index](int resultIndex) {
+                m_latestRunByProbe[probe].tests[index].reports.append(
+                    watcher->resultAt(resultIndex));
                 scheduleChangedSignal();
             });
     connect(watcher, &QFutureWatcherBase::finished, this, [this, probe, index] {
@@ -282,7 +285,7 @@ void ConnectionTests::scheduleChangedSignal()
 
 void ConnectionTests::endTest(const QString &probe, qsizetype index, TestState state)
 {
-    ProbeTestRun &run = m_latestRunByProbe[probe];
+    ConnectionTestRun &run = m_latestRunByProbe[probe];
     if (run.tests[index].state != TestState::Running)
         return;
     run.tests[index].state = state;

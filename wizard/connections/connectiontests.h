@@ -41,15 +41,15 @@ struct ConnectionTest {
 /// Counts how many of the servers and host names to test are in each test state.
 struct ConnectionCounts {
     int targets = 0;
-    /// The number of servers whose test has not run, is running, failed, was stopped or is out of
-    /// date. A host name lookup counts only if it failed.
+    /// The number of servers that have not passed a test with their current settings. Host name
+    /// lookups are included only if they failed.
     int notPassedCount = 0;
     /// The number of servers whose latest test failed, even if the settings have changed since.
     int failed = 0;
     /// The number of servers whose test passed with warnings.
     int warned = 0;
     int running = 0;
-    int stopped = 0;
+    int stoppedCount = 0;
     /// Whether the settings of any server have changed since that server was tested.
     bool isStale = false;
     QDateTime
@@ -59,8 +59,8 @@ struct ConnectionCounts {
 
 /// Runs the connection tests for the plan of a session and keeps their results.
 ///
-/// Each target is tested in a worker thread, and no function waits for a test. The `probes`
-/// parameters select probes by name, such as "hbase". An empty list selects all probes.
+/// The tests run in worker threads, so no function blocks. Many functions take a `probes` list,
+/// which selects the kinds of test by name, such as "hbase". An empty list selects all kinds.
 class ConnectionTests : public QObject {
     Q_OBJECT
 
@@ -73,14 +73,14 @@ public:
     /// tests use it to supply fake connection tests.
     void setTaskFactory(const ProbeTaskFactory &factory);
 
-    /// Returns each server or host name that the plan needs tested, with its latest results.
+    /// Returns each server or host name to test, together with its latest test results.
     ///
-    /// The list is not rebuilt while the user is typing. After the settings have changed, it still
-    /// contains the servers that were tested last, until the test runs again.
+    /// After a change of settings, the previously tested servers are listed until the next test.
+    /// While the user is typing, the list may lag behind the plan.
     QList<ConnectionTest> tests(const QStringList &probes = {}) const;
     ConnectionCounts counts(const QStringList &probes = {}) const;
-    /// Returns the test results that are still valid for the current settings. The passed checks of
-    /// an unfinished test are left out, so that the test does not appear to have passed.
+    /// Returns the test results that are still valid for the current settings. An unfinished test
+    /// contributes only its warnings and failures, so that it does not appear to have passed.
     QList<ProbeReport> reports(const QStringList &probes = {}) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
     /// start() skips the connection tests that need them.
@@ -98,8 +98,8 @@ signals:
     void changed();
 
 private:
-    /// The latest run of one kind of connection test, such as "hbase", against all of its servers.
-    struct ProbeTestRun {
+    /// The state and results of one kind of connection test, such as the test of all HBase servers.
+    struct ConnectionTestRun {
         ProbeScope scope;
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
@@ -126,16 +126,15 @@ private:
 
     PlanSession &m_session;
     ProbeTaskFactory m_taskFactory;
-    /// Caches the servers to test, without results, keyed by the kind of test, such as "hbase". The
-    /// cache is rebuilt when the user pauses typing.
+    /// A cache of the servers to test, keyed by the kind of test, such as "hbase".
     mutable QMap<QString, QList<ConnectionTest>> m_testCacheByProbe;
-    /// The keys of m_testCacheByProbe, such as "hbase", in the order in which the tests are listed.
+    /// The kinds of connection test, such as "hbase", in display order.
     mutable QStringList m_orderedProbeNames;
     mutable bool m_isTestCacheValid = false;
     QTimer m_changedSignalTimer;
-    QTimer m_taskRebuildTimer;
+    QTimer m_testListRebuildTimer;
     ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
-    std::map<QString, ProbeTestRun> m_latestRunByProbe;
+    std::map<QString, ConnectionTestRun> m_latestRunByProbe;
 };
 
 } // namespace das

@@ -10,7 +10,7 @@ namespace das {
 DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_createDatabases([](const ProbeInput &input, const CancelCheck &isCancelled) {
+      m_createFunction([](const ProbeInput &input, const CancelCheck &isCancelled) {
           return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
       })
 {
@@ -32,7 +32,7 @@ void DatabaseCreation::start()
     const ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
     m_creationWatcher.setFuture(QtConcurrent::run(
         &m_threadPool,
-        [input, createFunction = m_createDatabases](QPromise<Result<QStringList>> &promise) {
+        [input, createFunction = m_createFunction](QPromise<Result<QStringList>> &promise) {
             promise.addResult(createFunction(input, [&promise] { return promise.isCanceled(); }));
         }));
 }

@@ -29,7 +29,7 @@ public:
     /// Replaces the function that creates the databases, so that tests need no database server.
     void setCreateFunction(const CreateFunction &createFunction)
     {
-        m_createDatabases = createFunction;
+        m_createFunction = createFunction;
     }
 
     /// Starts creating the databases with the current plan and passwords. Does nothing if a
@@ -42,7 +42,7 @@ signals:
 
 private:
     PlanSession &m_session;
-    CreateFunction m_createDatabases;
+    CreateFunction m_createFunction;
     QFutureWatcher<Result<QStringList>> m_creationWatcher;
     QThreadPool m_threadPool;
 };

@@ -12,8 +12,8 @@ namespace {
 
 const QString kDatabaseNamePlaceholder = u"{database}"_s;
 
-/// Returns the default user name for a database, such as "das_event_store" for "eventStore". The
-/// name is in upper case for server types such as Oracle, where each database is a user (schema).
+/// Returns the default user name for a database, such as "das_event_store" for the event store.
+/// The name is in upper case for servers such as Oracle, which use the user name as the schema.
 QString defaultDatabaseUser(const SharedDatabase &sharedDatabase, const DatabaseType &type)
 {
     QString name = u"das_"_s;
@@ -28,7 +28,8 @@ QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const Database
                                    : QString(sharedDatabase.defaultName);
 }
 
-/// Adapts the name and user of a database that has moved to another type of database server.
+/// Updates a database's settings when its server type changes, for example from MySQL to Oracle. A
+/// default name becomes the new type's default name. For Oracle, the separate user is cleared.
 void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabase,
                          const DatabaseType &oldType, const DatabaseType &newType)
 {
@@ -59,9 +60,9 @@ QString connectionTitle(const DatabaseConnection &connection)
     for (const DatabaseHost &host : hostsOf(connection))
         hosts.append(shortHostName(host.name));
     const QString lastHost = hosts.takeLast();
-    const QString hostList =
+    const QString hostListText =
         hosts.isEmpty() ? lastHost : Text::tr("%1 and %2").arg(hosts.join(u", "_s), lastHost);
-    return Text::tr("%1 on %2").arg(connection.type->title, hostList);
+    return Text::tr("%1 on %2").arg(connection.type->title, hostListText);
 }
 
 DatabaseConnection &connectionNamed(ClusterPlan &plan, const QString &name)

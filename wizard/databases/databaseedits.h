@@ -25,16 +25,16 @@ void removeConnection(ClusterPlan &plan, const QString &name);
 /// old type get the default names of the new type.
 void changeConnectionType(ClusterPlan &plan, const QString &name, const DatabaseType &type);
 
-/// Fills in the connection's type, host, port and parameters from a JDBC URL, in which {database}
-/// is a placeholder for the database name. The URL is also stored as a custom URL if it cannot be
-/// rebuilt from those values.
+/// Parses a JDBC URL into the connection's type, host, port and parameters. The URL may contain
+/// {database} as a placeholder for the database name. If those fields cannot reproduce the URL
+/// exactly, the connection also stores the URL itself.
 void setUrl(DatabaseConnection &connection, const QString &url);
-/// Clears the connection's custom URL if its host, port and parameters produce an equivalent URL. A
-/// password in the URL is ignored in the comparison, and is dropped with the URL.
+/// Clears the connection's custom JDBC URL if the host, port and parameter fields generate an
+/// equivalent URL. Any password in the custom URL is discarded.
 void clearRedundantUrl(DatabaseConnection &connection);
 
-/// Returns whether any cluster-wide database has its own database user instead of the user of its
-/// connection. Oracle schemas do not count.
+/// Returns whether any shared database has its own user name, which overrides the user name of the
+/// server connection.
 bool hasSeparateUsers(const ClusterPlan &plan);
 /// Gives each cluster-wide database its own database user if `useSeparateUsers` is true. Otherwise,
 /// removes these users, so that the databases use the user of their connection.
@@ -44,10 +44,10 @@ void setSeparateUsers(ClusterPlan &plan, bool useSeparateUsers);
 /// `connection`.
 void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
                   const QString &connection);
-/// Stores the local registry of each node in an embedded H2 file in its installation folder.
+/// Makes each node keep its own registry database in an embedded H2 file instead of on a server.
 void embedLocalRegistries(ClusterPlan &plan);
-/// Moves the local registries to the connection with the name `connection`. Nodes without a
-/// database name get a default name that is based on the node's name.
+/// Makes each node keep its own registry database on the database server called `connection`. A
+/// node whose database has no name yet gets a default name.
 void moveLocalRegistries(ClusterPlan &plan, const QString &connection);
 
 } // namespace das

@@ -30,8 +30,8 @@ StateText noSetupNeededState()
 
 bool isEditable(const DatabaseRow &row, int column)
 {
-    // The rows for the nodes' local registries and for embedded H2 databases let the user choose
-    // only where the database is stored: on a database server or in an embedded file.
+    // For embedded H2 databases and for each node's own registry database, the user can choose only
+    // the location: a database server or an embedded file.
     const bool isOnlyLocationEditable = row.purpose == kLocalRegistryKey || row.hasLocationChoice;
     switch (column) {
     case DatabaseModel::NameColumn:
@@ -121,13 +121,13 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     return true;
 }
 
-QModelIndex DatabaseModel::cellForKey(const QString &fieldKey) const
+QModelIndex DatabaseModel::cellForKey(const QString &settingPath) const
 {
-    const QString purpose = fieldKey.section(u'/', 1, 1);
+    const QString purpose = settingPath.section(u'/', 1, 1);
     const auto row = std::ranges::find(rows(), purpose, &DatabaseRow::purpose);
-    if (!fieldKey.startsWith("databases/"_L1) || row == rows().end())
+    if (!settingPath.startsWith("databases/"_L1) || row == rows().end())
         return {};
-    const QString value = fieldKey.section(u'/', 2);
+    const QString value = settingPath.section(u'/', 2);
     const Column column = value == "password"_L1                ? PasswordColumn
                           : value == "connection"_L1            ? ConnectionColumn
                           : value == "user"_L1 || row->isSchema ? UserColumn
@@ -188,8 +188,8 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    // The connection tests treat a server that appears only in a JDBC URL as a separate connection.
-    // Add those connections here too, so that the test result for this database can be found.
+    // Test results are stored by connection, and a database with its own JDBC URL is tested as a
+    // separate connection. Add those connections to a copy of the plan to look up the result.
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state = databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
@@ -230,8 +230,8 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
     for (const DatabaseConnection &connection : m_session.plan().connections)
         locations.append(connectionTitle(connection));
     const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
-    // Offer the embedded H2 file only for the local registries and the metrics database. All nodes
-    // must use one copy of every other database (facts: databases, purposes).
+    // An embedded H2 file cannot be shared between nodes, so offer it only for each node's own
+    // registry database and for the metrics database (facts: databases, purposes).
     if (sharedDatabase == nullptr || sharedDatabase->tables == TableCreationMethod::MetricsScript)
         locations.append(embeddedDatabaseText());
     return locations;

@@ -8,10 +8,10 @@ namespace das {
 class PlanSession;
 struct SharedDatabase;
 
-/// One row of the table on the Databases page. It describes either one database that all nodes
-/// share, or the local registry databases of all nodes together.
+/// One row of the table on the Databases page. Each shared database has a row. One more row covers
+/// the "local registries", which are the registry databases that each node has for itself.
 struct DatabaseRow {
-    /// The database's key in the plan file, such as "users"; "local" for the local registries.
+    /// The key that identifies the database in the plan file, such as "users" or "local".
     QString purpose;
     QString purposeTitle; ///< The purpose for display, such as "Shared registry".
     QString connection;
@@ -19,15 +19,15 @@ struct DatabaseRow {
     QString user = {};
     QString password = {}; ///< A placeholder that shows whether a password is set.
     bool isSchema = false; ///< Whether the database is a user (schema), as in Oracle.
-    /// Whether the name cell is a combo box for choosing where the database is stored (on a server
-    /// or in an embedded file) instead of a text field for its name.
+    /// If true, the name cell is a combo box that offers the database servers and the embedded H2
+    /// file. If false, the cell is a text field.
     bool hasLocationChoice = false;
     StateText state = {};
 
     bool operator==(const DatabaseRow &) const = default;
 };
 
-/// An editable table model that lists the shared databases, followed by the local registries.
+/// An editable table model of the cluster's databases, shown on the Databases page.
 class DatabaseModel : public RowsModel<DatabaseRow> {
     Q_OBJECT
 
@@ -47,20 +47,21 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
-    /// Rebuilds the rows from the plan and the test results. This happens automatically after each
-    /// change. Call it directly only if you need up-to-date rows while handling the same change.
+    /// Rebuilds the rows immediately from the plan and the test results. Callers rarely need this,
+    /// because the model also reloads itself after each change.
     void reload();
-    /// Returns the cell that shows the plan setting at the path `fieldKey`, or an invalid index if
-    /// no cell shows it.
-    QModelIndex cellForKey(const QString &fieldKey) const;
-    /// Returns whether `column` contains useful information for the current plan.
+    /// Returns the table cell that edits a setting, such as "databases/users/name". Returns an
+    /// invalid index if the table has no cell for the setting.
+    QModelIndex cellForKey(const QString &settingPath) const;
+    /// Returns whether the table needs `column`. For example, the connection column is hidden if
+    /// the plan has only one database server.
     bool shouldShowColumn(Column column) const;
 
 private:
     DatabaseRow rowForSharedDatabase(const SharedDatabase &sharedDatabase) const;
     DatabaseRow rowForLocalRegistries() const;
-    /// Returns the places where the database in `row` can be stored: the title of each server
-    /// connection, followed by the embedded database if that is allowed.
+    /// Returns the items of the combo box that chooses where a database is stored: each database
+    /// server, and then the embedded H2 file if this database may be embedded.
     QStringList locationChoices(const DatabaseRow &row) const;
     void moveToLocation(const DatabaseRow &row, int locationIndex);
     void rename(const SharedDatabase &sharedDatabase, const QString &name);

@@ -37,8 +37,7 @@ constexpr qreal kSqlPopoverWidthChars = 96;
 /// The minimum height of the SQL view, in text lines.
 constexpr qreal kSqlViewHeightLines = 20;
 
-/// Returns whether `connection` is still empty: it has no host or URL, and no cluster-wide database
-/// uses it. Plan validation ignores such a connection, so the page reports the missing host itself.
+/// Returns whether the connection has no host, has no URL and is not used by any shared database.
 bool isBlankConnection(const DatabaseConnection &connection, const ClusterPlan &plan)
 {
     return connection.host.isEmpty() && connection.url.isEmpty() &&
@@ -55,8 +54,8 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
     if (countIssues(issues).errors > 0)
         return u"error"_s;
     const auto isFinishedTestOfConnection =
-        [planKey = connectionPlanKey(connection, "host"_L1)](const ConnectionTest &test) {
-            return test.task.where == planKey && test.state == TestState::Done && !test.isStale;
+        [settingPath = connectionPlanKey(connection, "host"_L1)](const ConnectionTest &test) {
+            return test.task.where == settingPath && test.state == TestState::Done && !test.isStale;
         };
     const auto test = std::ranges::find_if(tests, isFinishedTestOfConnection);
     if (test == tests.end())
@@ -79,7 +78,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     m_serverRows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addTable();
-    addConnectionTest();
+    addConnectionTestPanel();
     addSqlPopover();
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
@@ -113,20 +112,21 @@ StepStatus DatabasesPage::status() const
     return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
-bool DatabasesPage::focusField(const QString &planKey)
+bool DatabasesPage::focusField(const QString &settingPath)
 {
-    if (const QModelIndex cell = m_model->cellForKey(planKey); cell.isValid()) {
+    if (const QModelIndex cell = m_model->cellForKey(settingPath); cell.isValid()) {
         m_table->setCurrentIndex(cell);
         m_form->ensureWidgetVisible(m_table);
         m_table->setFocus(Qt::OtherFocusReason);
         return true;
     }
-    if (planKey.startsWith("connections/"_L1)) {
+    if (settingPath.startsWith("connections/"_L1)) {
         loadTabs(plan());
-        const DatabaseConnection connection = connectionNamed(plan(), planKey.section(u'/', 1, 1));
+        const DatabaseConnection connection =
+            connectionNamed(plan(), settingPath.section(u'/', 1, 1));
         m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(connection)));
     }
-    return PlanPage::focusField(planKey);
+    return PlanPage::focusField(settingPath);
 }
 
 QString DatabasesPage::helpText() const
@@ -170,9 +170,10 @@ void DatabasesPage::addTable()
     m_separateUsersCheckBox->setObjectName(u"accountsCheck"_s);
     setHelp(*m_separateUsersCheckBox,
             tr("Each database gets its own user. Rows without a password use the one above."));
-    connect(m_separateUsersCheckBox, &QCheckBox::clicked, this, [this](bool on) {
-        session().update(on ? tr("separate database users") : tr("one user for all databases"),
-                         [on](ClusterPlan &plan) { setSeparateUsers(plan, on); });
+    connect(m_separateUsersCheckBox, &QCheckBox::clicked, this, [this](bool useSeparateUsers) {
+        session().update(
+            useSeparateUsers ? tr("separate database users") : tr("one user for all databases"),
+            [useSeparateUsers](ClusterPlan &plan) { setSeparateUsers(plan, useSeparateUsers); });
     });
     m_createButton = newButton({}, u"createDatabasesButton"_s);
     connect(m_createButton, &QPushButton::clicked, this,
@@ -200,7 +201,7 @@ void DatabasesPage::addTable()
     m_form->addWidget(newIssueStrip({u"databases"_s, u"registry"_s}, u"databasesFindings"_s));
 }
 
-void DatabasesPage::addConnectionTest()
+void DatabasesPage::addConnectionTestPanel()
 {
     m_connectionTestPanel =
         addConnectionPanel({.probes = {kDatabaseProbe},
@@ -275,9 +276,9 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
                              : QString());
     m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas);
     m_separateUsersCheckBox->setChecked(hasSeparateUsers(plan));
-    const auto missing = static_cast<int>(databasesToCreate(tests()).size());
-    m_createButton->setText(tr("&Create %n databases...", nullptr, missing));
-    m_createButton->setVisible(missing > 0);
+    const auto missingDatabaseCount = static_cast<int>(databasesToCreate(tests()).size());
+    m_createButton->setText(tr("&Create %n databases...", nullptr, missingDatabaseCount));
+    m_createButton->setVisible(missingDatabaseCount > 0);
     const bool hasLocalRegistriesOnServer =
         !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
     if (hasLocalRegistriesOnServer)

@@ -30,7 +30,7 @@ public:
     explicit DatabasesPage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusField(const QString &planKey) override;
+    bool focusField(const QString &settingPath) override;
     QString helpText() const override;
 
 protected:
@@ -39,7 +39,7 @@ protected:
 private:
     void addHeaderButtons();
     void addTable();
-    void addConnectionTest();
+    void addConnectionTestPanel();
     void addSqlPopover();
     /// Returns the name of the connection whose tab is selected.
     QString currentConnectionName() const;

@@ -16,8 +16,8 @@ namespace {
 const QString kMissingDatabasesReportKey = u"missing"_s;
 const QString kDatabasesCheckId = u"databases"_s;
 
-/// Returns the report that lists the missing databases, or nullptr if the test did not get that
-/// far.
+/// Returns the test report that lists the missing databases. Returns nullptr if there is none, for
+/// example because the test could not connect to the server.
 const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
 {
     const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
@@ -29,17 +29,16 @@ const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
 
 StateText existingDatabaseState(const ProbeReport &report, const QString &name)
 {
-    const QJsonValue missingCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
-    if (!missingCount.isDouble())
+    const QJsonValue tableCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
+    if (!tableCount.isDouble())
         return {u"ok"_s, Text::tr("exists")};
-    return {u"ok"_s, missingCount.toInt() == 0
-                         ? Text::tr("empty")
-                         : Text::tr("%n tables", nullptr, missingCount.toInt())};
+    return {u"ok"_s, tableCount.toInt() == 0 ? Text::tr("empty")
+                                             : Text::tr("%n tables", nullptr, tableCount.toInt())};
 }
 
-/// Returns whether the result of the test step `check` is left out of the results panel. A minor
-/// step, such as the TLS check, is shown only if it found a problem. A warning about missing
-/// databases is left out because the table of databases already shows it.
+/// Returns whether the results panel hides a step of the connection test. Minor steps, such as the
+/// TLS check, are hidden unless they found a problem. The warning about missing databases is also
+/// hidden, because the table of databases already marks them as missing.
 bool isHiddenCheck(const QString &check, const ProbeReport *report)
 {
     static const QStringList minorCheckIds{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
@@ -52,7 +51,7 @@ bool isHiddenCheck(const QString &check, const ProbeReport *report)
     return report->status == ProbeStatus::Warned && check == kDatabasesCheckId;
 }
 
-/// Returns `test` without the checks and reports that the test panel hides.
+/// Returns a copy of the connection test without the minor steps that the results panel hides.
 ConnectionTest withoutHiddenChecks(ConnectionTest test)
 {
     const QList<ProbeReport> reports = test.reports;
@@ -74,9 +73,9 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
                                  const DatabaseConnection &connection,
                                  const QStringList &databaseNames)
 {
-    const QString hostFieldKey = connectionPlanKey(connection, "host"_L1);
+    const QString hostSettingPath = connectionPlanKey(connection, "host"_L1);
     for (const ConnectionTest &test : tests) {
-        if (test.task.where != hostFieldKey || test.state == TestState::Untested)
+        if (test.task.where != hostSettingPath || test.state == TestState::Untested)
             continue;
         if (test.isStale)
             return {u"todo"_s, Text::tr("test outdated")};
@@ -84,7 +83,7 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
         if (report == nullptr && test.state == TestState::Running)
             return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
-            continue; // Another host of the same connection may have a report.
+            continue; // Try the test of the connection's next host, if it has several hosts.
         const QStringList missingDatabaseNames =
             stringListFromReport(*report, kMissingDatabasesReportKey);
         const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);

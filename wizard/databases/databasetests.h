@@ -5,14 +5,14 @@
 
 namespace das {
 
-/// Returns what the connection test found out about the databases `databaseNames`, such as
-/// "missing" or "all exist". `databaseNames` holds either one cluster-wide database or the local
-/// registries of all nodes.
+/// Returns an icon and a text, such as "missing" or "all exist", that show whether the connection
+/// test found the named databases on the server.
 StateText databaseExistenceState(const QList<ConnectionTest> &tests,
                                  const DatabaseConnection &connection,
                                  const QStringList &databaseNames);
 
-/// Returns the names of the missing databases that their connection's user is allowed to create.
+/// Returns the names of the databases that do not exist yet and that the database user has the
+/// privileges to create.
 QStringList databasesToCreate(const QList<ConnectionTest> &tests);
 
 /// Returns the result rows for the test panel of the Databases page.

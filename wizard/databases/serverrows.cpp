@@ -26,7 +26,7 @@ namespace {
 constexpr qreal kDatabaseTypeWidthChars = 26;
 constexpr qreal kServiceFieldWidthChars = 18;
 
-/// Makes the labels of these fields equally wide, so that the fields below each other line up.
+/// Gives the labels of `fields` the same width, so that the fields line up vertically.
 void alignLabels(const QWidget &form, const QList<const QWidget *> &fields)
 {
     QList<QLabel *> labels = form.findChildren<QLabel *>();

@@ -54,8 +54,8 @@ private:
     FormRow *m_hostRow = nullptr;
     FormRow *m_urlRow = nullptr;
     FormRow *m_userRow = nullptr;
-    /// A row with only a password field. It is shown instead of m_userRow for servers such as
-    /// Oracle, where each database is its own user (schema).
+    /// A form row that asks only for the password. It replaces the user and password row for
+    /// servers such as Oracle, where the user names are entered in the table of databases.
     FormRow *m_passwordRow = nullptr;
     FormRow *m_urlPreviewRow = nullptr;
     ElidedLabel *m_urlPreview = nullptr;

@@ -24,8 +24,8 @@ constexpr int kMaxVisibleJarRows = 3;
 const QString kSyncKindKey = u"deploymentSync/kind"_s;
 const QString kSvnCommitNodeKey = u"deploymentSync/autoCommitNode"_s;
 
-/// Returns the IDs of the nodes that can be chosen to commit artifacts to Subversion. Nodes with
-/// the receiver role come first, because they are the usual choice.
+/// Returns all node IDs for the combo box that chooses which node commits to Subversion. Event
+/// receiver nodes come first, because they are the usual choice.
 QStringList svnCommitNodeCandidates(const ClusterPlan &plan)
 {
     QStringList receiverNodeIds;
@@ -67,15 +67,15 @@ StepStatus DeploymentSyncPage::status() const
     return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
-bool DeploymentSyncPage::focusField(const QString &where)
+bool DeploymentSyncPage::focusField(const QString &settingPath)
 {
-    if (where == kSyncKindKey) {
+    if (settingPath == kSyncKindKey) {
         (m_svnCard->isChosen() ? m_svnCard : m_noSyncCard)
             ->button()
             ->setFocus(Qt::OtherFocusReason);
         return true;
     }
-    return m_form->focusField(where);
+    return m_form->focusField(settingPath);
 }
 
 QString DeploymentSyncPage::helpText() const

@@ -23,7 +23,7 @@ public:
     explicit DeploymentSyncPage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusField(const QString &where) override;
+    bool focusField(const QString &settingPath) override;
     QString helpText() const override;
 
 protected:

@@ -86,14 +86,13 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_databaseRow->setVisible(!isHBase);
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
-    // Issues of the settings in `keys` are shown below the hosts table, because no form row shows
-    // them.
-    QStringList keys{u"hosts"_s, u"eventStore/kind"_s};
+    // These settings have no visible form row, so show their validation issues below the table.
+    QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
-        keys.append(u"eventStore"_s);
+        settingPaths.append(u"eventStore"_s);
     else if (!hasHdfs)
-        keys.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
-    m_issueStrip->setKeyPrefixes(keys);
+        settingPaths.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
+    m_issueStrip->setKeyPrefixes(settingPaths);
     m_form->load(plan);
 }
 
@@ -129,8 +128,8 @@ void EventStorePage::addQuorumRow()
     setHelp(*quorumEdit,
             tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
                "hosts with commas."));
-    // Leave the user's text as typed while it lists the same hosts as the plan, so that reloading
-    // the form does not reformat it during typing.
+    // Replace the field's text only if the plan lists different hosts. Otherwise, each keystroke
+    // would reformat the text that the user is typing.
     m_quorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit, u"eventStore/zookeeperQuorum"_s,
                           kNoWidthLimit, [quorumEdit](const ClusterPlan &plan) {
                               const QSignalBlocker blocker(quorumEdit);

@@ -83,7 +83,7 @@ QList<HostEntry> parseHostEntries(const QString &text)
             if (!startsWithIpAddress)
                 addPendingHostNames();
         }
-        addPendingHostNames(); // Add the names that follow the last address.
+        addPendingHostNames(); // In a line such as "192.0.2.1 a b", "a" and "b" are still pending.
     }
     return hosts;
 }

@@ -9,7 +9,7 @@ namespace das {
 
 struct ProductProfile;
 
-/// A Hadoop host from the event store settings or from the plan's table of host names.
+/// A host of the Hadoop cluster, with the services that it runs and its IP address.
 struct HadoopHost {
     QString name;
     QStringList serviceNames; ///< The host's services: "ZooKeeper", "HBase master" or "NameNode".
@@ -21,8 +21,8 @@ struct HadoopHost {
 /// Returns whether the product keeps its index files in HDFS. Returns false if `profile` is null.
 bool usesHdfs(const ProductProfile *profile);
 
-/// Returns the ZooKeeper hosts, the HBase master and, if `includeNameNode` is true, the NameNode,
-/// without duplicates. Returns an empty list if the events are stored in a database.
+/// Returns the hosts that run ZooKeeper or the HBase master, without duplicates. The HDFS NameNode
+/// is added if `includeNameNode` is true. The list is empty if the plan does not use HBase.
 QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode);
 
 /// Returns the ZooKeeper, HBase and HDFS host names for which the plan's hosts table has no entry

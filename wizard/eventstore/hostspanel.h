@@ -22,8 +22,8 @@ public:
     bool focusHost(const QString &name);
     /// Adds the hosts from the clipboard, which may contain lines of a hosts file or a spreadsheet.
     void paste();
-    /// Redirects a paste from the watched input field to the table if the clipboard contains lines
-    /// of a hosts file.
+    /// Intercepts Paste in the watched text field. If the clipboard contains lines in the format of
+    /// /etc/hosts, they are added to the hosts table instead of to the field.
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:

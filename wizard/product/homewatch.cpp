@@ -28,16 +28,16 @@ HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m
 JarSearchPaths HomeWatch::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
-    JarSearchPaths places{{}, m_session.resolvePath(plan.source), {}};
+    JarSearchPaths searchPaths{{}, m_session.resolvePath(plan.source), {}};
     for (const QString &jar : jarPathsOf(plan))
-        places.inPlan.insert(jar, m_session.resolvePath(jar));
+        searchPaths.inPlan.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
         if (!node.filesPath().isEmpty())
-            places.installationFolders.append(node.filesPath());
+            searchPaths.installationFolders.append(node.filesPath());
     }
-    places.installationFolders.sort();
-    places.installationFolders.removeDuplicates();
-    return places;
+    searchPaths.installationFolders.sort();
+    searchPaths.installationFolders.removeDuplicates();
+    return searchPaths;
 }
 
 void HomeWatch::scheduleScanIfPlanChanged()
@@ -58,12 +58,13 @@ void HomeWatch::startScan()
     m_lastScannedPaths = pathsToScan();
     m_lastScannedProductId = m_session.plan().product;
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
-    m_scanWatcher.setFuture(QtConcurrent::run([places = *m_lastScannedPaths,
-                                               product = m_lastScannedProductId] {
-        return PackSurveys{.source = {},
-                           .homes = surveyInstallationFolders(places.installationFolders, product),
-                           .jars = scanForJars(places)};
-    }));
+    m_scanWatcher.setFuture(
+        QtConcurrent::run([searchPaths = *m_lastScannedPaths, product = m_lastScannedProductId] {
+            return PackSurveys{
+                .source = {},
+                .homes = surveyInstallationFolders(searchPaths.installationFolders, product),
+                .jars = scanForJars(searchPaths)};
+        }));
 }
 
 } // namespace das

@@ -13,8 +13,8 @@ namespace das {
 
 class PlanSession;
 
-/// Scans the plan's local installation folders and the available jars, and passes the results to
-/// the session.
+/// Inspects the nodes' installation folders on this computer and searches for jars, such as JDBC
+/// drivers. The session uses the results to validate the plan.
 ///
 /// The scan is repeated when the plan's paths or product change, or when the Downloads folder
 /// changes. It runs in a worker thread, because a folder may be on a slow disk.
@@ -31,13 +31,11 @@ private:
 
     PlanSession &m_session;
     QTimer m_scanDelayTimer; ///< Delays the scan until the user pauses typing.
-    /// The jar, product pack and installation folder paths that the latest scan examined.
+    /// The paths that were scanned last. They are kept to detect when a new scan is needed.
     std::optional<JarSearchPaths> m_lastScannedPaths;
-    /// The plan's product ID at the latest scan. It is used for installation folders whose version
-    /// cannot be detected from their files.
+    /// The plan's product ID at the time of the last scan. A different ID triggers a new scan.
     QString m_lastScannedProductId;
-    /// Delivers the result of the background scan, which covers the installation folders and jars
-    /// but not the product pack.
+    /// Delivers the result of the background scan of the installation folders and jars.
     QFutureWatcher<PackSurveys> m_scanWatcher;
     /// Watches the Downloads folder for new jars. The watcher is not created until the first scan,
     /// so that the window opens sooner.

@@ -18,10 +18,11 @@ JarButton::JarButton(PlanPage &page, PlanSession &session)
     setObjectName(u"downloadJarsButton"_s);
     setAutoDefault(false);
     connect(this, &QPushButton::clicked, this, &JarButton::startOrCancelDownloads);
-    connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, &JarButton::refresh);
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, &JarButton::onDownloadsFinished);
+    connect(&m_downloadWatcher, &QFutureWatcherBase::resultReadyAt, this, &JarButton::refresh);
+    connect(&m_downloadWatcher, &QFutureWatcherBase::finished, this,
+            &JarButton::onDownloadsFinished);
     connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_watcher.cancel();
+        m_downloadWatcher.cancel();
         m_manualDownloadFileNames.clear();
     });
     for (const auto changed : {&PlanSession::planChanged, &PlanSession::issuesChanged}) {
@@ -34,16 +35,16 @@ JarButton::JarButton(PlanPage &page, PlanSession &session)
 
 JarButton::~JarButton()
 {
-    m_watcher.cancel();
+    m_downloadWatcher.cancel();
 }
 
 void JarButton::startOrCancelDownloads()
 {
-    if (m_watcher.isRunning())
-        return m_watcher.cancel();
+    if (m_downloadWatcher.isRunning())
+        return m_downloadWatcher.cancel();
     m_jarsBeingDownloaded = missingJars(m_session.plan(), m_session.packs());
-    m_watcher.setFuture(QtConcurrent::run([jars = m_jarsBeingDownloaded](
-                                              QPromise<Result<QString>> &promise) {
+    m_downloadWatcher.setFuture(QtConcurrent::run([jars = m_jarsBeingDownloaded](
+                                                      QPromise<Result<QString>> &promise) {
         for (const JarSource &jar : jars) {
             if (!promise.isCanceled())
                 promise.addResult(downloadJar(jar, [&promise] { return promise.isCanceled(); }));
@@ -55,13 +56,13 @@ void JarButton::startOrCancelDownloads()
 void JarButton::onDownloadsFinished()
 {
     refresh();
-    if (m_watcher.isCanceled())
+    if (m_downloadWatcher.isCanceled())
         return;
     QStringList paths;
     QStringList failureMessages;
     QStringList downloadPageUrls;
     for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
-        const Result<QString> path = m_watcher.resultAt(i);
+        const Result<QString> path = m_downloadWatcher.resultAt(i);
         const JarSource manualDownloadSource = jarForManualDownload(m_jarsBeingDownloaded[i]);
         if (path) {
             paths.append(*path);
@@ -83,16 +84,16 @@ void JarButton::onDownloadsFinished()
         });
 }
 
-/// Adds the downloaded jars at `paths` to the plan. Skips a jar that the plan no longer lacks, for
-/// example because the user added it during the download.
+/// Adds the downloaded jars to the plan. A jar is skipped if it is no longer missing, for example
+/// because the user added it by hand during the download.
 void JarButton::addJarsToPlan(const QStringList &paths)
 {
-    QStringList missing;
+    QStringList missingFileNames;
     for (const JarSource &jar : missingJars(m_session.plan(), m_session.packs()))
-        missing += {jar.name, jarForManualDownload(jar).name};
+        missingFileNames += {jar.name, jarForManualDownload(jar).name};
     m_session.update(tr("download of jars"), [&](ClusterPlan &plan) {
         for (const QString &path : paths) {
-            if (missing.contains(QFileInfo(path).fileName()))
+            if (missingFileNames.contains(QFileInfo(path).fileName()))
                 addJarToPlan(plan, path);
         }
     });
@@ -111,13 +112,13 @@ void JarButton::addManuallyDownloadedJars()
 
 void JarButton::refresh()
 {
-    const bool isRunning = m_watcher.isRunning();
-    const QStringList missing = missingJarNames(m_session);
-    setVisible(isRunning || !missing.isEmpty());
-    setToolTip(missing.join(u'\n'));
+    const bool isRunning = m_downloadWatcher.isRunning();
+    const QStringList missingFileNames = missingJarNames(m_session);
+    setVisible(isRunning || !missingFileNames.isEmpty());
+    setToolTip(missingFileNames.join(u'\n'));
     setIcon(das::icon(isRunning ? u"running"_s : u"down"_s));
     setText(isRunning ? tr("Cancel (%1 of %2 done)")
-                            .arg(m_watcher.future().resultCount())
+                            .arg(m_downloadWatcher.future().resultCount())
                             .arg(m_jarsBeingDownloaded.size())
                       : tr("Download jars"));
 }

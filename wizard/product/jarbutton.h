@@ -10,7 +10,7 @@ namespace das {
 class PlanPage;
 class PlanSession;
 
-/// A button that downloads the jars that the plan lacks. It is hidden if no jar is missing.
+/// A button that downloads missing jars, such as a JDBC driver. It is hidden if none is missing.
 ///
 /// If Maven cannot download a jar, the button offers to open the vendor's download page, and adds
 /// the jar to the plan when it appears in the Downloads folder.
@@ -30,14 +30,14 @@ private:
 
     PlanPage &m_page;
     PlanSession &m_session;
-    /// The jars being downloaded from Maven, in the same order as the results of m_watcher.
+    /// The jars being downloaded from Maven, in the same order as the results of m_downloadWatcher.
     QList<JarSource> m_jarsBeingDownloaded;
     QStringList
         m_manualDownloadFileNames; ///< The file names of the jars that the user downloads manually.
-    QFutureWatcher<Result<QString>> m_watcher;
+    QFutureWatcher<Result<QString>> m_downloadWatcher;
 };
 
-/// Returns the file names of the jars that the session's plan lacks; see missingJars().
+/// Returns the file names of the required jars, such as JDBC drivers, that are still missing.
 QStringList missingJarNames(const PlanSession &session);
 
 } // namespace das

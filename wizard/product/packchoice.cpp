@@ -35,20 +35,20 @@ PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_s
 {
     auto *column = newLayout<QVBoxLayout>(this, 0);
     column->addLayout(createPackPathRow());
-    m_view = new PackView;
-    connect(m_view, &PackView::productChosen, this, &PackChoice::setPlanProduct);
+    m_packView = new PackView;
+    connect(m_packView, &PackView::productChosen, this, &PackChoice::setPlanProduct);
     connect(&m_inspectionWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_inspectionWatcher.isCanceled())
             onInspectionFinished(m_inspectionWatcher.result());
     });
-    column->addWidget(m_view);
+    column->addWidget(m_packView);
     m_typingDelayTimer.setSingleShot(true);
     m_typingDelayTimer.setInterval(300ms);
     connect(&m_typingDelayTimer, &QTimer::timeout, this, &PackChoice::inspectIfPathChanged);
     m_readingMessageTimer.setSingleShot(true);
     m_readingMessageTimer.setInterval(400ms);
     connect(&m_readingMessageTimer, &QTimer::timeout, this,
-            [this] { m_view->showReadingMessage(m_inspectedPath); });
+            [this] { m_packView->showReadingMessage(m_inspectedPath); });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_isOpeningPlan = true; });
     const auto onPlanChanged = [this] {
         if (!m_typingDelayTimer.isActive())
@@ -103,8 +103,8 @@ QLayout *PackChoice::createPackPathRow()
     m_pathEdit->setObjectName(u"sourceEdit"_s);
     setHelp(*m_pathEdit,
             tr("The product pack as downloaded, in the version that runs on the nodes."));
-    // Let the parent widget handle a dropped file and select it as the product pack. The line edit
-    // would only insert the file's URL as text.
+    // Disable drops, because the line edit would insert a dropped file's URL as text. The parent
+    // widget then receives the drop and uses the file as the product pack.
     m_pathEdit->setAcceptDrops(false);
     m_statusIcon = m_pathEdit->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
     m_statusIcon->setVisible(false);
@@ -121,9 +121,9 @@ QLayout *PackChoice::createPackPathRow()
     });
     auto *label = new QLabel(tr("Product &pack"));
     label->setBuddy(m_pathEdit);
-    auto *field = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
-    field->addWidget(label);
-    field->addWidget(m_pathEdit, 1);
+    auto *pathLayout = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
+    pathLayout->addWidget(label);
+    pathLayout->addWidget(m_pathEdit, 1);
     auto *buttons = newLayout<QHBoxLayout>();
     const auto addButton = [&](const QString &text, const QString &name,
                                void (PackChoice::*slot)()) {
@@ -137,7 +137,7 @@ QLayout *PackChoice::createPackPathRow()
     m_sampleButton = addButton(tr("Use sample"), u"samplePackButton"_s, &PackChoice::useSamplePack);
     m_sampleButton->setToolTip(tr("To try DAS Setup without a product pack, use the sample pack."));
     auto *row = new WrappingRow(1.0 / 2);
-    row->addLayout(field, 1);
+    row->addLayout(pathLayout, 1);
     row->addLayout(buttons);
     return row;
 }
@@ -196,7 +196,7 @@ void PackChoice::inspectIfPathChanged()
     if (path == m_inspectedPath)
         return;
     m_inspectedPath = path;
-    m_shouldAdoptPackProduct = !m_isOpeningPlan;
+    m_shouldUseDetectedProduct = !m_isOpeningPlan;
     inspect();
 }
 
@@ -212,7 +212,7 @@ void PackChoice::inspect()
     } else {
         m_readingMessageTimer.start();
         m_inspectionWatcher.setFuture(QtConcurrent::run(
-            inspectPack, m_inspectedPath, m_shouldAdoptPackProduct ? QString() : plan().product));
+            inspectPack, m_inspectedPath, m_shouldUseDetectedProduct ? QString() : plan().product));
     }
     emit m_page.statusChanged();
 }
@@ -221,10 +221,10 @@ void PackChoice::onInspectionFinished(const PackInspection &inspection)
 {
     m_readingMessageTimer.stop();
     m_inspection = inspection;
-    if (m_shouldAdoptPackProduct && inspection.profile != nullptr) {
+    if (m_shouldUseDetectedProduct && inspection.profile != nullptr) {
         setPlanProduct(inspection.profile->id);
         m_session.endUndoMerging();
-        m_shouldAdoptPackProduct = false;
+        m_shouldUseDetectedProduct = false;
     }
     m_session.setProductPackSurvey(inspection.survey);
     showInspectionState();
@@ -237,7 +237,7 @@ void PackChoice::setPlanProduct(const QString &id)
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kPackUndoMergeKey);
     if (!m_inspection->candidateProductIds.isEmpty()) {
-        m_shouldAdoptPackProduct = false;
+        m_shouldUseDetectedProduct = false;
         inspect();
     }
 }
@@ -261,8 +261,8 @@ void PackChoice::showInspectionState()
 QList<Issue> PackChoice::packIssues() const
 {
     QList<Issue> packIssues = m_session.issuesUnder({u"source"_s});
-    // Leave out the issue that the pack and the plan have different product versions, because
-    // PackView shows it in a separate panel with a button to fix it.
+    // Remove the version mismatch issue ("pack.product"), because PackView already shows it in a
+    // separate panel.
     packIssues.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
     return packIssues;
 }
@@ -276,9 +276,9 @@ void PackChoice::updatePackView()
         return;
     m_displayedPathAndProduct = pathAndProduct;
     if (m_inspection)
-        m_view->showInspection(*m_inspection, plan().product, packIssues());
+        m_packView->showInspection(*m_inspection, plan().product, packIssues());
     else if (m_inspectedPath.isEmpty())
-        m_view->clear();
+        m_packView->clear();
 }
 
 } // namespace das

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// The selection of the product pack (the zip from WSO2), which the Start page embeds.
+/// The widget on the Start page for choosing the product pack (the zip from WSO2).
 
 #include "page/planpage.h"
 #include "product/packinspection.h"
@@ -19,8 +19,8 @@ namespace das {
 
 class PackView;
 
-/// Lets the user choose the product pack, and inspects the pack in a worker thread. If the user
-/// chooses a recognised pack, the plan changes to the pack's product.
+/// A widget for choosing the product pack (the zip from WSO2). It detects the pack's product
+/// version in a worker thread and switches the plan to that version.
 class PackChoice : public QWidget {
     Q_OBJECT
 
@@ -37,8 +37,8 @@ public:
 
 private:
     QLayout *createPackPathRow();
-    /// Sets the path of the product pack in the plan. If the plan's product version changes as a
-    /// result, both changes form one undo step.
+    /// Stores the path of the product pack in the plan. If the new pack switches the plan to
+    /// another product version, a single Undo reverts both the path and the version.
     void setPackPath(const QString &path);
     const ClusterPlan &plan() const { return m_session.plan(); }
     void chooseFile();
@@ -51,7 +51,7 @@ private:
     void onInspectionFinished(const PackInspection &inspection);
     void setPlanProduct(const QString &id);
     void showInspectionState();
-    /// Returns the issues of the pack that are shown in panels below the path field.
+    /// Returns the validation issues of the product pack, for display below the path field.
     QList<Issue> packIssues() const;
     void updatePackView();
 
@@ -61,23 +61,22 @@ private:
     /// The icon in the path field that shows whether the product pack is recognised.
     QAction *m_statusIcon = nullptr;
     QPushButton *m_sampleButton = nullptr;
-    PackView *m_view = nullptr;
+    PackView *m_packView = nullptr;
     QTimer m_typingDelayTimer; ///< Delays the inspection until the user pauses typing.
     /// Delays the "Reading" message, so that it does not flash up when the pack is read quickly.
     QTimer m_readingMessageTimer;
     QString m_inspectedPath; ///< The resolved path of the running or latest inspection.
-    /// The result for m_inspectedPath; empty while the inspection is running.
+    /// The result of inspecting the chosen product pack; empty while the inspection is running.
     std::optional<PackInspection> m_inspection;
-    /// Delivers the result of the background inspection of the pack. Earlier inspections are
-    /// ignored.
+    /// Delivers the result of the most recent background inspection of the product pack.
     QFutureWatcher<PackInspection> m_inspectionWatcher;
-    /// The pack path and product ID that m_view currently shows. The view is rebuilt only if they
-    /// change.
+    /// The pack path and product ID that are on display. They are kept so that the view is not
+    /// rebuilt when nothing has changed.
     QString m_displayedPathAndProduct;
-    /// Whether to switch the plan to the pack's product version once the pack has been inspected.
-    /// This is true if the user has just chosen the pack.
-    bool m_shouldAdoptPackProduct = false;
-    bool m_isOpeningPlan = true; ///< Whether the pack path comes from a plan that is being opened.
+    /// Whether the plan switches to the product version that is detected in the pack. This is true
+    /// if the user has just chosen the pack, and false if the pack came with an opened plan.
+    bool m_shouldUseDetectedProduct = false;
+    bool m_isOpeningPlan = true; ///< True while a plan is being opened.
 };
 
 } // namespace das

@@ -15,8 +15,8 @@ namespace das {
 struct PackInspection {
     /// The profile of the product version found in the pack, or nullptr if it is not recognised.
     const ProductProfile *profile = nullptr;
-    /// A summary of the pack's files, which plan validation needs, or the reason why the pack is
-    /// unusable. It is std::nullopt if the path does not exist.
+    /// Information about the pack's files, used to validate the plan. For an unusable pack, it
+    /// holds the error instead. It is std::nullopt if the path does not exist.
     std::optional<PackSurvey> survey = {};
 
     // The following members are set only if the pack is not recognised.
@@ -29,9 +29,8 @@ struct PackInspection {
 
 /// Opens the product pack at `path`, detects its product version and summarizes its files.
 ///
-/// `assumedProductId` is the product ID to assume if the version is ambiguous; it may be empty. A
-/// failure is reported in PackInspection::problem. The function reads files, so call it in a worker
-/// thread.
+/// If the version is ambiguous, `assumedProductId` is used unless it is empty. Errors are returned
+/// in PackInspection::problem. Call this function in a worker thread, because it reads files.
 PackInspection inspectPack(const QString &path, const QString &assumedProductId);
 
 /// Returns the product name without the version, such as "WSO2 Data Analytics Server".

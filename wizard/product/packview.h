@@ -19,13 +19,13 @@ public:
     /// Empties the view, for example because no pack is chosen.
     void clear();
     void showReadingMessage(const QString &path);
-    /// Shows the result of inspecting a product pack, with a warning if the pack's product is not
-    /// the plan's product `planProductId`. `packIssues` are shown only for a recognised pack.
+    /// Shows the product version that was detected in the pack and the pack's issues, or why the
+    /// pack is unusable. Adds a warning if the plan is for a different product version.
     void showInspection(const PackInspection &inspection, const QString &planProductId,
                         const QList<Issue> &packIssues);
 
 signals:
-    /// Emitted when the user chooses `id` as the product of the pack and the plan.
+    /// Emitted when the user clicks a button that switches the plan to the product version `id`.
     void productChosen(const QString &id);
 
 private:

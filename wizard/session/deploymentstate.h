@@ -7,8 +7,8 @@
 
 namespace das {
 
-/// Tracks whether the session's cluster was deployed and started from this computer. If so, the
-/// user has no runbook commands left to run by hand.
+/// Tracks whether this program has deployed and started the cluster, in which case the user does
+/// not have to start it by hand.
 class DeploymentState : public QObject {
     Q_OBJECT
 
@@ -16,8 +16,8 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static DeploymentState &of(PlanSession &session);
 
-    /// Returns whether the last recorded deployment left the cluster running, and the plan still
-    /// has the same node addresses and installation folders. The nodes are not contacted.
+    /// Returns whether the saved record of the last deployment shows a running cluster. Returns
+    /// false if a node's address or installation folder has changed since. No node is contacted.
     bool isRunning() const;
     /// Returns the SSH user, file owner and sudo password that were last passed to remember().
     RolloutAccess access() const;
@@ -33,7 +33,7 @@ private:
     explicit DeploymentState(PlanSession &session);
 
     PlanSession &m_session;
-    /// The sorted "address:installation folder" of each running node. Empty if none is running.
+    /// One sorted entry for each running node, such as "192.0.2.1:/opt/wso2das-3.0.0".
     QStringList m_runningNodeLocations;
     QString m_sudoPassword;
 };

@@ -10,7 +10,8 @@ namespace das {
 
 namespace {
 
-/// Returns the ZooKeeper quorum: the first host name of each address in the hosts table.
+/// Returns the default list of ZooKeeper servers, which is the host names in the plan's hosts
+/// table. If several names have the same IP address, only the first name is used.
 QStringList deriveZooKeeperQuorum(const ClusterPlan &plan)
 {
     QStringList addresses;
@@ -31,8 +32,8 @@ QString deriveHbaseMaster(const ClusterPlan &plan)
     return host.isEmpty() ? QString() : host + u":60000"_s;
 }
 
-/// Returns the HDFS URL on the HBase master's host, or an empty string if none is needed. Only
-/// DAS 3.0.0 keeps its index in HDFS (facts: event store, hdfs).
+/// Returns the default HDFS URL, which is port 9000 on the HBase master's host. The URL is empty
+/// for products other than DAS 3.0.0, because they do not use HDFS (facts: event store, hdfs).
 QString deriveHdfsUrl(const ClusterPlan &plan)
 {
     const QString host = hostOf(plan.eventStore.hbaseMaster);
@@ -59,17 +60,18 @@ int deriveSparkMasterCount(const ClusterPlan &plan)
     return std::clamp(static_cast<int>(std::ranges::count_if(plan.nodes, isAnalyzer)), 1, 2);
 }
 
-/// Returns the default path of Spark's symbolic link if the analyzer nodes have different
-/// installation folders. Spark needs the same path on all analyzer nodes, and the link provides it
-/// (facts: spark, symbolic link).
+/// Returns the default path of a symbolic link to the installation folder, or an empty string if no
+/// link is needed. Spark requires the same path on all analyzer nodes, so they need the link if
+/// their installation folders differ (facts: spark, symbolic link).
 QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 {
     return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
                                                                   : QString();
 }
 
-/// Calls `visit(accessor, derive)` for each cluster-wide setting that can be computed from other
-/// settings, such as the ZooKeeper quorum. A setting may depend on those visited before it.
+/// Calls `visit` for each cluster-wide setting that has a computed default, such as the HDFS URL.
+/// `visit` receives two functions: one accesses the setting, and the other computes the default.
+/// The order matters, because a default may depend on an earlier setting.
 void forEachDerivedClusterSetting(const auto &visit)
 {
     visit(
@@ -88,8 +90,8 @@ void forEachDerivedClusterSetting(const auto &visit)
         [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkSymbolicLink);
 }
 
-/// Calls `visit(member, derive)` for each node setting that can be computed from other settings,
-/// such as the host name.
+/// Calls `visit` for each node setting that has a computed default, such as the host name. `visit`
+/// receives a pointer to the NodePlan member and a function that computes the default.
 void forEachDerivedNodeSetting(const auto &visit)
 {
     visit(&NodePlan::hostName, [](const ClusterPlan & /*plan*/, const NodePlan &node) {
@@ -125,11 +127,11 @@ void fillDerivedValues(const ClusterPlan &plan, NodePlan &node)
 
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths)
 {
-    const bool hasOutgrownTwoNodePattern = before.pattern == Pattern::MinimumHa &&
-                                           after.pattern == before.pattern &&
-                                           before.nodes.size() <= 2 && after.nodes.size() > 2;
+    const bool exceedsTwoNodePattern = before.pattern == Pattern::MinimumHa &&
+                                       after.pattern == before.pattern &&
+                                       before.nodes.size() <= 2 && after.nodes.size() > 2;
     if (const ProductProfile *profile =
-            hasOutgrownTwoNodePattern ? profileById(after.product) : nullptr;
+            exceedsTwoNodePattern ? profileById(after.product) : nullptr;
         profile != nullptr && profile->patterns.contains(Pattern::Custom))
         after.pattern = Pattern::Custom;
     forEachDerivedClusterSetting([&](auto accessSetting, auto computeDefault) {
@@ -143,7 +145,7 @@ void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool may
         const NodePlan &oldNode = before.nodes[i];
         NodePlan node = std::as_const(after).nodes[i];
         if (node.id != oldNode.id && !isNodeCountUnchanged)
-            continue; // Nodes were added or removed, so this is not the same node as before.
+            continue; // A node was added or removed, so index i now refers to a different node.
         forEachDerivedNodeSetting([&](auto member, auto computeDefault) {
             const bool mayUpdateSetting = mayChangeHomePaths || member != &NodePlan::home;
             if (mayUpdateSetting && node.*member == oldNode.*member &&

@@ -1,10 +1,9 @@
 #pragma once
 
 /// \file
-/// Derives plan values from other plan values, so that the user does not have to enter them. For
-/// example, the ZooKeeper quorum comes from the hosts table, and the first receiver commits to
-/// Subversion. PlanSession applies these rules after each edit; new plans and nodes start with
-/// them.
+/// Computes default values for some plan settings from other settings, so that the user does not
+/// have to enter them. For example, the list of ZooKeeper servers comes from the table of host
+/// names. PlanSession updates these defaults after each change to the plan.
 #include "plan/clusterplan.h"
 
 #include <QStringList>
@@ -19,12 +18,12 @@ inline constexpr QLatin1StringView kNewPlanDomain{"wso2.das.domain"};
 void fillDerivedValues(ClusterPlan &plan);
 /// Fills in the empty host names and installation folder of a node that is not yet in the plan.
 void fillDerivedValues(const ClusterPlan &plan, NodePlan &node);
-/// Updates the computed settings after the plan has changed from `before` to `after`. Values that
-/// the user entered are kept. The paths of installation folders are updated only if
-/// `mayChangeHomePaths` is true, because the folders may already exist.
+/// Recomputes the default values in `after`, which is an edited copy of `before`. Values that the
+/// user entered are kept. Pass false for `mayChangeHomePaths` to keep the paths of the installation
+/// folders too, because the folders may already exist.
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths);
 
-/// Returns the plan keys of the jar settings that are empty, such as "connections/main/driverJar".
+/// Returns the settings in which no jar is chosen yet, such as "connections/main/driverJar".
 QStringList emptyJarSettingKeys(const ClusterPlan &plan);
 
 } // namespace das

@@ -95,10 +95,10 @@ void PlanRecovery::flush()
         m_lock.tryLock(0);
     }
     // A failed autosave is only logged, so that it does not interrupt the user.
-    const Result<> written = writeFile(
+    const Result<> writeResult = writeFile(
         recoveryFilePath(), QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFileMode);
-    if (!written)
-        qWarning("%s", qUtf8Printable(written.error().text()));
+    if (!writeResult)
+        qWarning("%s", qUtf8Printable(writeResult.error().text()));
 }
 
 void PlanRecovery::scheduleAutosave()

@@ -13,12 +13,12 @@ namespace das {
 
 class PlanSession;
 
-/// An unsaved plan that was read from the recovery file of a program that is no longer running.
+/// An unsaved plan that was read from an autosave file after a crash.
 struct RecoveredPlan {
     ClusterPlan plan;
     QString filePath;         ///< The path of the plan file. Empty if the plan was never saved.
     QString recoveryFilePath; ///< The path of the recovery file.
-    /// True if editing the plan also updates the settings that are computed from other settings.
+    /// Whether computed defaults, such as node host names, are updated when the plan is edited.
     bool updatesDerivedValues = false;
 };
 
@@ -48,7 +48,8 @@ private:
 
     PlanSession &m_session;
     QString m_recoveryFolder;
-    /// Shows other instances of the program that the owner of the recovery file is still running.
+    /// Locks the recovery file, so that another instance of the program does not mistake the file
+    /// for the remains of a crash.
     QLockFile m_lock;
     QTimer m_autosaveTimer;
 };

@@ -24,8 +24,9 @@ namespace das {
 
 namespace {
 
-/// Returns whether the setting path `settingPath`, such as "cluster/domain", equals `prefix` or is
-/// below it. This runs for every issue after each keystroke, so it avoids allocating lists.
+/// Returns whether a setting path starts with the segments of `prefix`. For example,
+/// "cluster/domain" matches "cluster". The function avoids allocations, because it runs for every
+/// issue after each keystroke.
 bool matchesKeyPrefix(QStringView settingPath, QStringView prefix)
 {
     const QStringTokenizer keys(settingPath, u'/');
@@ -38,11 +39,11 @@ bool matchesKeyPrefix(QStringView settingPath, QStringView prefix)
     return true;
 }
 
-/// Returns `secrets` with the database passwords renamed after the order of the connections has
-/// changed. This is needed because the password of the first connection has a fixed name,
-/// kDatabasePasswordName, while the other passwords are named after their connections.
-Secrets renameFirstConnectionSecrets(Secrets secrets, const ClusterPlan &before,
-                                     const ClusterPlan &after)
+/// Returns `secrets` with its keys updated after a different database connection has become the
+/// first one. The first connection's password is always stored under kDatabasePasswordName, whereas
+/// the other passwords are stored under keys that contain the connection's name.
+Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
+                                   const ClusterPlan &after)
 {
     const QString name = passwordName(before, after.connection());
     if (name == kDatabasePasswordName)
@@ -63,13 +64,13 @@ Secrets renameFirstConnectionSecrets(Secrets secrets, const ClusterPlan &before,
 class PlanCommand : public QUndoCommand {
 public:
     PlanCommand(PlanSession &session, const QString &text, ClusterPlan after, QString mergeKey,
-                int mergeGeneration)
+                int undoMergeGroupId)
         : QUndoCommand(text),
           m_session(session),
           m_planBeforeChange(session.plan()),
           m_planAfterChange(std::move(after)),
           m_mergeKey(std::move(mergeKey)),
-          m_mergeGeneration(mergeGeneration)
+          m_undoMergeGroupId(undoMergeGroupId)
     {
     }
 
@@ -81,7 +82,7 @@ public:
     {
         const auto *next = static_cast<const PlanCommand *>(other);
         if (m_mergeKey.isEmpty() || next->m_mergeKey != m_mergeKey ||
-            next->m_mergeGeneration != m_mergeGeneration)
+            next->m_undoMergeGroupId != m_undoMergeGroupId)
             return false;
         m_planAfterChange = next->m_planAfterChange;
         setObsolete(m_planAfterChange == m_planBeforeChange);
@@ -93,7 +94,7 @@ private:
     ClusterPlan m_planBeforeChange;
     ClusterPlan m_planAfterChange;
     QString m_mergeKey;
-    int m_mergeGeneration;
+    int m_undoMergeGroupId;
 };
 
 PlanSession::PlanSession(QObject *parent) : QObject(parent)
@@ -114,12 +115,12 @@ void PlanSession::update(const QString &text, const Change &change, const QStrin
         if (!previouslyEmptyJarKeys.contains(key))
             m_clearedJarKeys.insert(key);
     }
-    m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_mergeGeneration));
+    m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_undoMergeGroupId));
 }
 
 void PlanSession::endUndoMerging()
 {
-    ++m_mergeGeneration;
+    ++m_undoMergeGroupId;
 }
 
 const QList<Issue> &PlanSession::issues() const
@@ -145,7 +146,7 @@ const QList<Issue> &PlanSession::missingValueIssues() const
 
 void PlanSession::revealMissingValues()
 {
-    if (std::exchange(m_areMissingValuesRevealed, true) || m_areAllStepsVisited)
+    if (std::exchange(m_reportsEmptyFields, true) || m_areAllStepsVisited)
         return;
     m_isIssueCacheValid = false;
     emit issuesChanged();
@@ -247,7 +248,7 @@ void PlanSession::start(const ClusterPlan &plan, bool modified, const QString &f
     m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
     m_clearedJarKeys.clear();
-    m_areMissingValuesRevealed = false;
+    m_reportsEmptyFields = false;
     m_areAllStepsVisited = !filePath.isEmpty() || modified;
     m_updatesDerivedValues =
         !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
@@ -266,8 +267,8 @@ Result<> PlanSession::open(const QString &path)
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
-    // The paths of the nodes' configuration snapshots are relative in the file, but absolute in
-    // memory.
+    // A node's snapshot is a saved copy of its configuration files. The plan file stores the
+    // snapshot's path relative to itself, so make the path absolute.
     for (NodePlan &node : plan->nodes) {
         if (!node.snapshot.isEmpty())
             node.snapshot = QFileInfo(path).absoluteDir().absoluteFilePath(node.snapshot);
@@ -289,8 +290,8 @@ Result<> PlanSession::save(const QString &path)
         return written;
     m_filePath = absolutePath;
     m_savedFileContent = bytes;
-    // Saving copied each node's imported configuration files next to the plan file. Make the plan
-    // refer to these copies, because later deployments update them and not the originals.
+    // The nodes' imported configuration files have just been copied next to the plan file. Point
+    // the plan at the copies, because later deployments update only the copies.
     ClusterPlan planWithCopiedSnapshots = m_plan;
     for (qsizetype i = 0; i < planWithCopiedSnapshots.nodes.size(); ++i)
         planWithCopiedSnapshots.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
@@ -304,8 +305,8 @@ Result<> PlanSession::save(const QString &path)
     return {};
 }
 
-/// Derives the cluster domain from the plan's name on the first save, because clusters in one
-/// network need different domains. The domain is kept if the plan may already have been deployed.
+/// Names the Hazelcast cluster domain after the plan file on the first save, because clusters in
+/// one network need different domains. Does nothing if the plan may already have been deployed.
 void PlanSession::nameDomainAfterPlan(const QString &planName)
 {
     static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
@@ -347,8 +348,9 @@ void PlanSession::recordFilledInSettings()
 
 bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
-    // Only issues about empty fields are held back. An issue of the product pack is shown at once.
-    if (m_areAllStepsVisited || m_areMissingValuesRevealed ||
+    // A "missing value" is an empty text field of a new plan that the user has never filled in.
+    // Issues about the contents of the product pack never count as missing values.
+    if (m_areAllStepsVisited || m_reportsEmptyFields ||
         m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
@@ -357,7 +359,7 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
 
 void PlanSession::setPlan(const ClusterPlan &plan)
 {
-    const Secrets secrets = renameFirstConnectionSecrets(m_secrets, m_plan, plan);
+    const Secrets secrets = updateDatabasePasswordKeys(m_secrets, m_plan, plan);
     m_plan = plan;
     if (!m_areAllStepsVisited)
         recordFilledInSettings();

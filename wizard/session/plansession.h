@@ -44,21 +44,21 @@ public:
     void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
                               const JarInventory &jars);
 
-    /// Returns the validation issues of the plan and its packs, errors first, without the issues
-    /// that missingValueIssues() returns.
+    /// Returns the validation issues, errors first. In a new plan, issues about fields that the
+    /// user has not filled in yet are left out; missingValueIssues() returns those.
     const QList<Issue> &issues() const;
-    /// Returns the issues about fields of a new plan that the user has not filled in yet. These are
-    /// not shown as mistakes until revealMissingValues() is called.
+    /// Returns the issues about required fields of a new plan that are still empty. They are kept
+    /// apart from the other issues, so that a new plan does not start out full of errors.
     const QList<Issue> &missingValueIssues() const;
-    /// Reports empty required fields as ordinary issues from now on, until another plan is started.
+    /// Starts reporting the empty required fields of the current plan as ordinary issues.
     void revealMissingValues();
     /// Returns the issues about the settings at or below the paths in `prefixes`. The prefix
     /// "cluster" matches "cluster" and "cluster/domain", but not "clusters".
     QList<Issue> issuesUnder(const QStringList &prefixes) const;
     /// Suspends validation until resumeValidation() is called, so that the window appears sooner.
     void deferValidation() { m_isValidationDeferred = true; }
-    /// Returns whether validation is deferred. Callers should not load the product profiles during
-    /// that time, because loading them takes as long as opening the window.
+    /// Returns whether validation is suspended to speed up the program's start. While it is,
+    /// callers should also put off slow work, such as loading the product profiles.
     bool isValidationDeferred() const { return m_isValidationDeferred; }
     /// Resumes validation after deferValidation(), and emits issuesChanged(). Does nothing if
     /// validation is not deferred.
@@ -87,11 +87,11 @@ public:
     /// Returns whether the plan was started from scratch in this run, not opened, imported or
     /// recovered.
     bool isNew() const { return !m_areAllStepsVisited; }
-    /// Returns whether editing the plan also updates the settings that are computed from other
-    /// settings (see derivedvalues.h). This is true for a plan that was created in the wizard, even
-    /// after it is reopened, and false for a plan that was imported from an existing cluster.
+    /// Returns whether computed defaults, such as node host names, are updated when the plan is
+    /// edited. This is true for plans created in the wizard, and false for imported plans.
     bool updatesDerivedValues() const { return m_updatesDerivedValues; }
-    /// Restores the value of updatesDerivedValues() for a plan that is recovered after a crash.
+    /// Sets whether computed defaults, such as node host names, are updated when the plan is
+    /// edited. Crash recovery calls this to restore the flag.
     void setUpdatesDerivedValues(bool updatesDerivedValues)
     {
         m_updatesDerivedValues = updatesDerivedValues;
@@ -105,16 +105,17 @@ public:
     /// relative path is resolved against the folder of the plan file, if there is a plan file.
     QString resolvePath(const QString &path) const;
 
-    /// Replaces the plan, and clears the undo stack and the passwords. Pass true for `modified` if
-    /// the plan already has unsaved content, as an imported or recovered plan does.
+    /// Replaces the plan, and clears the undo stack and the passwords. If `modified` is true, the
+    /// plan is marked as having unsaved changes.
     void start(const ClusterPlan &plan, bool modified = false, const QString &filePath = {});
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
-    /// Saves the plan to `path`, and copies the snapshots of the nodes' configuration files next to
-    /// it. Fails if a file cannot be written.
+    /// Saves the plan to `path`. Configuration files that were imported from the nodes are copied
+    /// next to the plan file. Fails if a file cannot be written.
     Result<> save(const QString &path);
 
-    /// Returns whether the user has seen the step. Unless isNew(), every step counts as visited.
+    /// Returns whether the user has seen this wizard step. Always returns true for a plan that was
+    /// opened, imported or recovered.
     bool isVisited(const QString &stepId) const;
     void markVisited(const QString &stepId);
 
@@ -152,14 +153,14 @@ private:
     QSet<QString> m_visitedStepIds;
     bool m_areAllStepsVisited = false;
     bool m_updatesDerivedValues = true;
-    int m_mergeGeneration = 0;
-    /// The text settings of a new plan, such as "cluster/domain", that have had a value at some
-    /// time. If the user empties one of them, its issue is shown at once.
+    int m_undoMergeGroupId = 0;
+    /// The text settings, such as "cluster/domain", that have ever been filled in. An empty field
+    /// in a new plan is reported as an issue immediately only if it is in this set.
     QSet<QString> m_settingsEverFilledIn;
-    /// The jar settings, such as "connections/main/driverJar", that the user has cleared. They
-    /// are not filled in again with jars that are found on this computer.
+    /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
+    /// are remembered so that the automatic search for jars does not fill them in again.
     QSet<QString> m_clearedJarKeys;
-    bool m_areMissingValuesRevealed = false;
+    bool m_reportsEmptyFields = false;
     mutable QList<Issue> m_issues;
     mutable QList<Issue> m_missingValueIssues;
     mutable bool m_isIssueCacheValid = false;

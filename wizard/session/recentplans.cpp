@@ -71,12 +71,12 @@ QStringList completedRunbookSteps(const QString &path)
 void setCompletedRunbookSteps(const QString &path, const QStringList &ids)
 {
     QSettings settings;
-    QVariantMap done = settings.value(kCompletedRunbookStepsKey).toMap();
+    QVariantMap completedStepsByPlan = settings.value(kCompletedRunbookStepsKey).toMap();
     const QStringList recentPlanPaths = settings.value(kRecentPlansKey).toStringList();
-    done.removeIf(
+    completedStepsByPlan.removeIf(
         [&recentPlanPaths](auto entry) { return !recentPlanPaths.contains(entry.key()); });
-    done.insert(path, ids);
-    settings.setValue(kCompletedRunbookStepsKey, done);
+    completedStepsByPlan.insert(path, ids);
+    settings.setValue(kCompletedRunbookStepsKey, completedStepsByPlan);
 }
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &bytes)

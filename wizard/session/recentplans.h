@@ -21,7 +21,8 @@ struct RecentPlan {
 
     bool operator==(const RecentPlan &) const = default;
 };
-/// Reads the plan file at `path` and returns its row. The date is worded relative to `now`.
+/// Reads a plan file and returns the texts that describe it in the list of recent plans. `now` is
+/// needed to format the modification time as, for example, "today 14:02".
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 
 /// Returns the IDs of the runbook steps that the user has marked as done for a plan file. They are
@@ -29,8 +30,8 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 QStringList completedRunbookSteps(const QString &path);
 void setCompletedRunbookSteps(const QString &path, const QStringList &ids);
 
-/// Returns whether this user created the plan file in the wizard. Returns false if `bytes` differs
-/// from the content that the wizard saved, because an imported plan may have replaced the file.
+/// Returns whether the plan file was created in the wizard, as opposed to imported from a cluster.
+/// `bytes` is the file's content. The result is false if the file was changed outside the wizard.
 bool wasCreatedInWizard(const QString &path, const QByteArray &bytes);
 void setCreatedInWizard(const QString &path, const QByteArray &bytes, bool isCreatedInWizard);
 

@@ -90,8 +90,8 @@ void RememberedPasswords::updateKeyringKeys()
         const KeyringEntry previousEntry = m_entriesByPasswordName.value(name);
         if (key == previousEntry.key)
             continue;
-        // The password now belongs to another user or server, so drop the value that was loaded
-        // from the keyring for the previous one.
+        // The user name or server has changed. If the current password is the one stored in the
+        // keyring, it belongs to the old user or server, so clear it.
         if (previousEntry.storedPassword && previousEntry.storedPassword == sessionPassword(name))
             m_session.setSecret(name, std::nullopt);
         m_entriesByPasswordName.insert(name, {key});

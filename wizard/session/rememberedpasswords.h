@@ -13,9 +13,10 @@ namespace das {
 struct ClusterPlan;
 class PlanSession;
 
-/// Connects the passwords of a session to the desktop's keyring. When a plan is opened or one of
-/// its users changes, the stored passwords fill in those that have not been entered. Passwords are
-/// stored and deleted only on request. All keyring operations are asynchronous.
+/// Loads and stores the session's passwords in the desktop's keyring, asynchronously.
+///
+/// Missing passwords are looked up when a plan is opened or a user name in it changes. Passwords
+/// are stored or deleted only when the user asks for it.
 class RememberedPasswords : public QObject {
     Q_OBJECT
 
@@ -27,8 +28,8 @@ public:
 
     /// Returns whether a keyring service answered the most recent request.
     bool isKeyringAvailable() const { return m_isKeyringAvailable; }
-    /// Returns whether the password `name` (see plan/secrets.h) can be stored: a keyring is
-    /// available, the password has been entered, and the plan names the user that it belongs to.
+    /// Returns whether a password can be stored in the keyring. This requires an available keyring,
+    /// and the user must have entered both the password and its user name.
     bool canRemember(const QString &name) const;
     bool isRemembered(const QString &name) const;
     /// Returns whether the last request to store or delete this password failed.
@@ -44,7 +45,7 @@ signals:
 
 private:
     struct KeyringEntry {
-        QString key; ///< The key in the keyring. Empty if the plan names no user for the password.
+        QString key; ///< The key in the keyring. Empty if no user name has been entered.
         bool wasLookedUpInKeyring = false;
         bool hasRequestFailed = false;
         std::optional<QString> storedPassword = {}; ///< The password in the keyring, if known.
@@ -54,8 +55,8 @@ private:
     void updateKeyringKeys();
     void lookUpPasswords();
     void applyStoredPassword(const QString &name, const QString &password);
-    /// Wraps `handleReply` so that a late keyring reply is ignored if the password `name` belongs
-    /// to another user or server by then.
+    /// Returns a callback that passes a keyring reply on to `handleReply`. The callback drops the
+    /// reply if the password's user name or server has changed since the request.
     Keyring::Callback callbackIgnoringStaleReply(const QString &name,
                                                  const Keyring::Callback &handleReply);
     Keyring::Callback storeCallback(const QString &name,

@@ -41,17 +41,17 @@ QList<Pattern> supportedPatterns(const QString &productId)
     return profile != nullptr ? profile->patterns : QList<Pattern>{Pattern::FullyDistributed};
 }
 
-/// Returns a new initial plan that keeps the jar paths of `previousPlan`, and also its product pack
-/// if the user chose one.
+/// Creates a fresh plan, and copies into it the jar paths and the product pack that the user chose
+/// in `previousPlan`.
 ClusterPlan recreateInitialPlan(const ClusterPlan &previousPlan, const QString &productId,
                                 Pattern pattern, bool withSampleValues)
 {
     ClusterPlan plan = createInitialPlan(pattern, withSampleValues, productId);
     copyJarSettings(previousPlan, plan);
-    const bool isPatternUserChosen =
+    const bool isPackUserChosen =
         !previousPlan.source.isEmpty() &&
         previousPlan.source != samplePlan(previousPlan.pattern, previousPlan.product).source;
-    if (isPatternUserChosen)
+    if (isPackUserChosen)
         plan.source = previousPlan.source;
     return plan;
 }

@@ -4,25 +4,24 @@
 
 namespace das {
 
-/// Returns the initial plan for a deployment pattern, with its nodes and their roles. With
-/// `withSampleValues` it is the complete sample plan; otherwise the user must fill in addresses and
-/// hosts. A custom plan without sample values has no nodes.
+/// Creates the plan that the user starts from, with the nodes and roles of a deployment pattern.
+/// Addresses and hosts are filled with examples if `withSampleValues` is true, and are otherwise
+/// left empty. Without examples, the Custom pattern has no nodes.
 ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QString &productId);
 
-/// Returns a new initial plan for `pattern` that keeps the product, the chosen product pack and the
-/// jar paths of `previousPlan`.
+/// Creates a fresh plan for another deployment pattern. Only the product version, the chosen
+/// product pack and the jar paths are copied from `previousPlan`.
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern,
                                    bool withSampleValues);
 
-/// Switches the plan to another product version. If the user has not edited the plan yet, it is
-/// replaced with that product's initial plan. A deployment pattern that the user chose is kept if
-/// the new product supports it.
+/// Switches the plan to another product version. A plan that the user has not edited yet is reset
+/// to the defaults of that version, but keeps a deployment pattern that the user chose if the
+/// version supports that pattern.
 void changeProduct(ClusterPlan &plan, const QString &productId);
 
-/// Returns whether the plan is an unedited createInitialPlan(), apart from its product pack and
-/// jars.
+/// Returns whether the user has not edited the new plan, except to choose a product pack or jars.
 bool isUneditedInitialPlan(const ClusterPlan &plan);
-/// Returns whether the plan is an unedited createInitialPlan() with sample values.
+/// Returns whether the plan is a sample plan whose example values the user has not edited.
 bool isUneditedSamplePlan(const ClusterPlan &plan);
 
 /// Returns the ID of the product for new plans when no product has been remembered yet.

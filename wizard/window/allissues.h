@@ -8,8 +8,8 @@ class IssuesView;
 class PlanPage;
 class WizardPages;
 
-/// A popover that lists all issues of the plan in step order, and lets the user step through them.
-/// It contains no user input, so a click outside closes it.
+/// A popover that lists all validation issues of the plan, in the order of the wizard's pages. A
+/// click outside the popover closes it.
 class AllIssues : public Popover {
     Q_OBJECT
 
@@ -18,8 +18,8 @@ public:
 
     /// Opens the popover at the widget `anchor`, or closes the popover if it is open.
     void toggle(QWidget *anchor);
-    /// Emits chosen() for the next issue, or for the previous issue if `forward` is false. Cycles
-    /// through the issues of the `currentPage` page, or of all pages if that page has none.
+    /// Emits chosen() for the next issue on the current page, or the previous one if `forward` is
+    /// false. If the current page has no issues, cycles through the issues of all pages.
     void chooseAdjacentIssue(const PlanPage &currentPage, bool forward);
 
 signals:
@@ -36,8 +36,8 @@ private:
     /// The button that toggles the popover. A click on it does not count as a click outside.
     QWidget *m_anchor = nullptr;
     IssuesView *m_issuesView;
-    QString m_lastChosenIssueMessage; ///< The message of the issue that chooseAdjacentIssue() chose
-                                      ///< last.
+    /// The message of the issue that was chosen last, used to find the next or previous issue.
+    QString m_lastChosenIssueMessage;
 };
 
 } // namespace das

@@ -31,8 +31,8 @@ void PlanFiles::open(const QString &path)
 {
     offerToSave([this, path] {
         const auto openFile = [this](const QString &file) {
-            if (const Result<> read = m_session.open(file); !read) {
-                m_dialogs->showError(tr("Cannot open the plan"), read.error());
+            if (const Result<> openResult = m_session.open(file); !openResult) {
+                m_dialogs->showError(tr("Cannot open the plan"), openResult.error());
                 return;
             }
             addToRecentPlans();

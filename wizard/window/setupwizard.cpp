@@ -101,8 +101,8 @@ bool SetupWizard::goToStep(const QString &stepId)
     if (!isReachable(stepId))
         return false;
     page(stepId); // Creates the page, so that QWizard can show it.
-    // Restart the wizard at the step instead of calling setCurrentId(). That function leaves
-    // skipped pages in QWizard's history, after which the Next button does nothing.
+    // Jump to the page by restarting the wizard there. QWizard::setCurrentId() would leave the
+    // skipped pages in QWizard's history, and the Next button would then stop working.
     setStartId(m_pages->pageIdForStep(stepId));
     restart();
     return true;
@@ -132,13 +132,12 @@ void SetupWizard::setDialogs(Dialogs &dialogs)
 
 void SetupWizard::offerRecovery()
 {
-    // Offer to recover the unsaved plan after reporting interrupted deployments, so that the
-    // recovery dialog is on top and is answered first.
+    // Report interrupted deployments first. The dialog that offers to recover an unsaved plan then
+    // opens on top, so the user answers it before the others.
     RolloutMarker::tellLeftBehind(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
-        // open() may still be asking whether to save the previous plan, so check which plan is
-        // open.
+        // The plan may not be open yet, because the user may first be asked to save the old plan.
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
@@ -219,7 +218,7 @@ void SetupWizard::connectPages()
     connect(m_pages, &WizardPages::pageCreated, this,
             [this](PlanPage *page) { connectPage(*page); });
     connect(m_pages, &WizardPages::allPagesCreated, this, [this] {
-        // Set the tab order now, because the first page did not have all of its widgets earlier.
+        // Set the tab order again, because the first page has gained widgets since it was shown.
         setTabOrders();
         refresh();
         emit opened();
@@ -266,7 +265,7 @@ void SetupWizard::onPageEntered(int id)
         return;
     m_session.endUndoMerging();
     if (m_pages->entries()[id].section != StepSection::Plan)
-        m_session.revealMissingValues(); // The user has left the pages where values are entered.
+        m_session.revealMissingValues(); // The user is past the data entry pages.
     refresh();
     setTabOrders();
     trimWizardFrame(*this);
@@ -328,7 +327,8 @@ int SetupWizard::nextId() const
     if (const int reviewPageId = m_pages->reviewPageAfter(currentId()); reviewPageId >= 0)
         return reviewPageId;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
-        // Treat a page that has not been created yet as needed, to avoid creating it here.
+        // Skip pages that do not apply to this plan. A page that does not exist yet is assumed to
+        // apply, so that it does not have to be created here.
         if (m_pages->existingPage(id) == nullptr || m_pages->isPageNeeded(id))
             return id;
     }
@@ -378,7 +378,7 @@ QList<QWidget *> SetupWizard::focusAreas() const
     focusAreas += currentPlanPage()->tabStops().mid(0, 1);
     if (m_sidePanel->issuesButton()->isEnabled())
         focusAreas.append(m_sidePanel->issuesButton());
-    focusAreas.append(m_footer->mainButton());
+    focusAreas.append(m_footer->buttonToFocus());
     return focusAreas;
 }
 

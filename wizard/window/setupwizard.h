@@ -42,7 +42,8 @@ public:
     /// Shows the page for the setting `settingPath`, such as "cluster/domain", and focuses its
     /// field.
     void goToField(const QString &settingPath);
-    /// Shows the topology page if the plan has nodes and all of them have an address.
+    /// Goes to the topology diagram after a plan has been opened. Does nothing if the plan has no
+    /// nodes or if a node has no address.
     void showOpenedPlan();
 
     /// Replaces the desktop's dialogs, for example in tests. Does not take ownership.
@@ -53,11 +54,11 @@ public:
     /// Offers to recover the unsaved plans and interrupted deployments of earlier program runs.
     void offerRecovery();
 
-    /// Goes to the next or previous step that the plan needs. An incomplete page blocks going
-    /// forward.
+    /// Goes to the next or previous page, skipping pages that do not apply to the plan. Does not go
+    /// forward from an incomplete page.
     void goToAdjacentStep(bool forward);
-    /// Goes to the next or previous validation issue. On a page that shows a list of its own, such
-    /// as the changed files, goes to the next or previous item of that list instead.
+    /// Goes to the next or previous validation issue. Some pages step through their own list
+    /// instead, such as the list of changed files.
     void goToNextIssue(bool forward);
     /// Returns the widgets that F6 cycles through: step list, page, issues button and footer.
     QList<QWidget *> focusAreas() const;

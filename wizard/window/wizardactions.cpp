@@ -49,9 +49,9 @@ private:
 void focusNextWindowArea(const SetupWizard &wizard, bool forward)
 {
     const QList<QWidget *> focusAreas = wizard.focusAreas();
-    const QWidget *focus = QApplication::focusWidget();
-    qsizetype index = focusAreas.indexOf(focus);
-    if (index < 0 && focus != nullptr && wizard.currentPage()->isAncestorOf(focus))
+    const QWidget *focusedWidget = QApplication::focusWidget();
+    qsizetype index = focusAreas.indexOf(focusedWidget);
+    if (index < 0 && focusedWidget != nullptr && wizard.currentPage()->isAncestorOf(focusedWidget))
         index = 1;
     const qsizetype count = focusAreas.size();
     focusAreas[(index + (forward ? 1 : count - 1)) % count]->setFocus(Qt::ShortcutFocusReason);
@@ -62,18 +62,18 @@ void addLanguageActions(QMenu &menu, SetupWizard &wizard)
 {
     auto *choices = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
     const QString chosen = chosenLanguage();
-    const auto addSchemeAction = [&menu, &wizard, &chosen, choices](const QString &text,
-                                                                    const QString &code) {
+    const auto addLanguageAction = [&menu, &wizard, &chosen, choices](const QString &text,
+                                                                      const QString &code) {
         QAction *action = choices->addAction(menu.addAction(text));
         action->setCheckable(true);
         action->setChecked(code == chosen);
         QObject::connect(action, &QAction::triggered, &wizard,
                          [&wizard, code] { emit wizard.languageChosen(code); });
     };
-    addSchemeAction(SetupWizard::tr("Same as &system"), {});
+    addLanguageAction(SetupWizard::tr("Same as &system"), {});
     menu.addSeparator();
     for (const Language &language : languages())
-        addSchemeAction(language.name, language.code);
+        addLanguageAction(language.name, language.code);
 }
 
 void addColourSchemeActions(QMenu &menu, SetupWizard &wizard)

@@ -43,7 +43,7 @@ QList<QWidget *> WizardFooter::tabStops() const
             m_wizard.button(QWizard::FinishButton)};
 }
 
-QWidget *WizardFooter::mainButton() const
+QWidget *WizardFooter::buttonToFocus() const
 {
     QAbstractButton *next = m_wizard.button(QWizard::NextButton);
     if (next->isVisible() && next->isEnabled())
@@ -86,7 +86,7 @@ void WizardFooter::showProblem(const QString &text, const QString &iconName)
     m_problemButton->setText(text);
     m_problemButton->setToolTip(text); // The button's text may be truncated.
     m_problemButton->setIcon(iconName.isEmpty() ? QIcon() : icon(iconName));
-    // QWizard shows custom buttons by itself, so hide this button explicitly when it has no text.
+    // Hide the button if it has no text, because QWizard would otherwise show an empty button.
     m_problemButton->setVisible(!text.isEmpty());
 }
 

@@ -22,7 +22,7 @@ public:
     QList<QWidget *> tabStops() const;
     /// Returns the footer button that should get the focus: Next if it is usable, otherwise the
     /// button that explains a problem if it is visible, otherwise Back.
-    QWidget *mainButton() const;
+    QWidget *buttonToFocus() const;
     /// Updates the buttons for `page`. The flags tell whether a previous and a next page exist.
     void showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage);
     /// Sets whether the Next button is labelled "Review plan".

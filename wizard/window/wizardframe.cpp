@@ -96,7 +96,8 @@ void restoreWizardGeometry(QWizard &wizard)
                     QPoint(freeScreenSpace.width() / 2, std::max(0, freeScreenSpace.height() / 3)));
     }
     wizard.restoreGeometry(QSettings().value(kGeometryKey).toByteArray());
-    // Resize QWizard's inner widget now. Otherwise the first page is laid out for 100 x 30 pixels.
+    // Resize QWizard's inner widget now. Otherwise, the first page would be laid out for Qt's
+    // default widget size of 100 x 30 pixels.
     const QWizardPage *page = wizard.page(wizard.pageIds().first());
     page->parentWidget()->parentWidget()->resize(wizard.size());
 }

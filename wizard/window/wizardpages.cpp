@@ -78,8 +78,8 @@ int WizardPages::pageIdForSetting(const QString &settingPath)
 
 bool WizardPages::isReachable(int id) const
 {
-    const int current = m_wizard.currentId();
-    return current < 0 || current == id || !m_pages[current]->blocksNavigation();
+    const int currentPageId = m_wizard.currentId();
+    return currentPageId < 0 || currentPageId == id || !m_pages[currentPageId]->blocksNavigation();
 }
 
 int WizardPages::adjacentPageId(int id, bool forward)

@@ -41,10 +41,11 @@ public:
     /// Returns whether the user may go to page `id`. While the current page blocks navigation, no
     /// other page is reachable.
     bool isReachable(int id) const;
-    /// Returns the ID of the nearest needed page after or before page `id`, or -1 if there is none.
+    /// Returns the ID of the next or previous page, skipping pages that do not apply to the plan.
+    /// Returns -1 if there is no such page.
     int adjacentPageId(int id, bool forward);
-    /// Returns the ID of the first review page, so that the Next button can jump there from page
-    /// `id`. Returns -1 if a page in between has errors or warnings, or if a password is missing.
+    /// Returns the ID of the first review page if the Next button can skip straight to it from page
+    /// `id`. Returns -1 if a skipped page would have errors or warnings, or a password is missing.
     int reviewPageAfter(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.

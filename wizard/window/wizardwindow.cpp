@@ -24,8 +24,8 @@ QString chosenLanguage()
 void useChosenLanguage()
 {
     const QString chosen = chosenLanguage();
-    // The saved language may be one that only a newer version of the program has, so let
-    // bestSupportedLanguage() choose an available one.
+    // Fall back to a supported language if this version of the program has no translation for the
+    // saved language or the system language.
     useLanguage(bestSupportedLanguage(chosen.isEmpty() ? QLocale::system().uiLanguages()
                                                        : QStringList(chosen)),
                 BidiIsolation::On);
