@@ -52,7 +52,7 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
 
 /// Returns the entries of `homes` that have changes, with their paths resolved. Fails if a folder
 /// is missing or shared by two nodes.
-Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
+Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
 {
     homes.removeIf([](const HomeChanges &home) { return home.files.isEmpty(); });
     for (HomeChanges &home : homes) {
@@ -61,14 +61,14 @@ Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
             return tl::unexpected(resolvedHome.error());
         home.home = *resolvedHome;
     }
-    if (const Result<> pathConflictCheck = checkNoSharedPaths(homes); !pathConflictCheck)
-        return tl::unexpected(pathConflictCheck.error());
+    if (const Result<> sharedPathResult = checkNoSharedPaths(homes); !sharedPathResult)
+        return tl::unexpected(sharedPathResult.error());
     return homes;
 }
 
-/// Returns `mode`, plus group read permission if the existing file has that permission and the
-/// server may depend on it. The server may depend on it if root owns the file with a non-root
-/// group, or if the file is not world-readable.
+/// Returns `mode`, with the group-read bit of the existing file added if the server may need that
+/// bit to read the file. This is the case if the file is not world-readable, or if it belongs to
+/// root and a non-root group.
 int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
     const std::optional<struct stat> status = statusOf(targetPath).value_or(std::nullopt);
@@ -122,7 +122,7 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
                                         const Progress &progress)
 {
-    const Result<QList<HomeChanges>> changedHomes = homesToWrite(homes);
+    const Result<QList<HomeChanges>> changedHomes = resolveChangedHomes(homes);
     if (!changedHomes)
         return tl::unexpected(changedHomes.error());
     QStringList homePaths;

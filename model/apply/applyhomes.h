@@ -40,16 +40,17 @@ struct AppliedHome {
     QString backup;    ///< The path of the backup that contains the previous files.
 };
 
-/// Deploys the changes to all installation folders, or to none. The previous files and `planJson`
-/// are stored in a backup in each folder. Folders without changes are omitted from the result.
+/// Writes the changed files to all installation folders, or to none. Each changed folder gets a
+/// backup of its previous files and of the plan (`planJson`). Returns the changed folders.
 ///
-/// Fails without changing anything if a folder is missing, locked, shared by two nodes or left
-/// incomplete by an interrupted deployment, or if a file was edited after its change was computed.
-/// All new files are flushed to disk before the first is renamed into place. A later failure
-/// restores the previous files.
+/// Fails, leaving the previous files in place, if:
+/// - a folder is missing, locked or shared by two nodes,
+/// - an earlier deployment was interrupted,
+/// - a file was edited after its change was computed, or
+/// - a file cannot be written.
 ///
-/// Owner, group and ACLs are preserved, and symbolic links are followed. Hard links are broken,
-/// because the other name may belong to another node.
+/// Files keep their owner, group and ACLs. Symbolic links are followed. Hard links are broken, so
+/// that a linked file of another node does not change.
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
                                         const Progress &progress = {});
 

@@ -87,7 +87,7 @@ AsOwner::~AsOwner()
 {
     if (!m_hasSwitchedUser)
         return;
-    // Switching back to root cannot fail, because the process still runs as root.
+    // The results are ignored, because a process that runs as root can always switch back to root.
     std::ignore = ::setfsuid(0);
     std::ignore = ::setfsgid(m_previousPrimaryGroup);
     setThreadGroups(m_previousSupplementaryGroups);

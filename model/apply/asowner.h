@@ -7,17 +7,17 @@
 
 namespace das {
 
-/// If the current thread runs as root, makes it access files as the owner of the installation
-/// folders for the lifetime of the object. This keeps root's privileges out of folders that
-/// another user controls. If the owners differ, the first one other than root is used.
+/// Temporarily drops root privileges for file access, because another user controls the
+/// installation folders. While the object exists, this thread accesses files as the owner of the
+/// first folder that root does not own. Does nothing unless the process runs as root.
 class AsOwner {
 public:
     explicit AsOwner(const QStringList &homes);
     ~AsOwner();
     Q_DISABLE_COPY_MOVE(AsOwner)
 
-    /// Returns true if this thread is root and the system refused the switch, for example in a
-    /// container without CAP_SETUID. Nothing may be written into the installation folders then.
+    /// Returns true if root privileges could not be dropped, for example in a container without
+    /// CAP_SETUID. The caller must then not write to the installation folders.
     bool hasFailed() const { return m_hasSwitchFailed; }
 
 private:

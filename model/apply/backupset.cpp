@@ -51,8 +51,9 @@ Result<QList<SavedFile>> readSavedFilesList(const QString &path)
     return files;
 }
 
-/// Returns the name of the backup's metadata file that lists removed or created symbolic links.
-QString linkListFileName(bool isRemoval)
+/// Returns the name of the file in which a backup lists the symbolic links that the deployment
+/// removed (if `isRemoval` is true) or created.
+QString symlinkListFileName(bool isRemoval)
 {
     return isRemoval ? u"unlink"_s : u"link"_s;
 }
@@ -87,7 +88,7 @@ Result<BackupSet> readBackup(const QString &home, const QString &name)
     backup.folders.sort();
     for (const bool isRemoval : {false, true}) {
         const Result<QByteArray> symlinkListContent =
-            readRegularFile(folder.filePath(linkListFileName(isRemoval)));
+            readRegularFile(folder.filePath(symlinkListFileName(isRemoval)));
         const QStringList lines = QFile::decodeName(symlinkListContent.value_or(QByteArray()))
                                       .split(u'\n', Qt::SkipEmptyParts);
         for (qsizetype i = 0; i < lines.size(); i += 2)
@@ -142,7 +143,7 @@ Result<QList<BackupSet>> listBackups(const QString &home)
          folder.entryList({u"*Z-*"_s}, QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
         if (const Result<> accessCheck = checkReadable(folder.filePath(name)); !accessCheck)
             return tl::unexpected(accessCheck.error());
-        // Skip a backup without a file list: it is left over from an interrupted deletion.
+        // Skip a backup that has no "list" file, because it was already partly deleted.
         if (!folder.exists(name + u"/list"_s))
             continue;
         const Result<BackupSet> backup = readBackup(home, name);

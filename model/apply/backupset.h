@@ -1,12 +1,12 @@
 #pragma once
 
 /// \file
-/// Reads and writes backups. Each deployment creates one in HOME/das-setup-backup/TIME-N/ of every
-/// installation folder that it changes. The scripts in a node bundle use the same layout, which is
-/// documented in resources/scripts/common.sh. This program adds two files:
+/// Reads and writes backups. A deployment creates one backup in each installation folder that it
+/// changes, under das-setup-backup/. The layout is documented in resources/scripts/common.sh,
+/// because the generated shell scripts create backups too. The C++ code adds two files:
 ///     run.json      lists all installation folders of the deployment
 ///     plan.dasplan  is the deployed plan
-/// It also writes "back" into the marker file `open` while it restores the backup.
+/// During a restore, the backup's in-progress marker file, named "open", contains the text "back".
 
 #include "support/result.h"
 
@@ -25,12 +25,12 @@ struct SavedFile {
     bool operator==(const SavedFile &) const = default;
 };
 
-/// A symbolic link that points to an installation folder and that a deployment created or removed.
-/// Such links give Spark the same installation path on every node.
+/// A symbolic link to an installation folder, created or removed by a deployment. These links exist
+/// because Spark needs the same installation path on every node.
 struct SavedLink {
     QString path;
     QString target;
-    /// True if the link was removed rather than created. Only backups of DAS Setup 1.0.0 have this.
+    /// True if the deployment removed the link. Only DAS Setup 1.0.0 removed links.
     bool isRemoval = false;
 
     bool operator==(const SavedLink &) const = default;
@@ -48,13 +48,14 @@ struct BackupSet {
     /// The folder name, such as "20261122T101500Z-101". Empty until the backup is complete.
     QString name;
     BackupState state = BackupState::Applied;
-    /// True if the interrupted operation was a restore rather than a deployment.
+    /// True if a restore of this backup has started but not finished.
     bool isBeingRestored = false;
-    /// All installation folders of the same deployment. Empty if a script made the backup.
+    /// All installation folders that the deployment changed. Empty if the apply.sh script, rather
+    /// than this program, created the backup.
     QStringList homes;
     QList<SavedFile> files;
-    /// The folders that the deployment created, parents first, so that a restore can remove them.
-    /// Paths are relative to the installation folder, but absolute for folders of symbolic links.
+    /// The folders that the deployment created and that a restore must remove, parents first. Each
+    /// path is either absolute or relative to the installation folder.
     QStringList folders;
     QList<SavedLink> links;
 
@@ -73,8 +74,8 @@ inline const QString kBackupPlanFileName = u"plan.dasplan"_s;
 /// Returns the folder that contains all backups of the installation folder `home`.
 QString backupFolder(const QString &home);
 
-/// Returns the path of bin/version.txt, which exists in every installation. Files that a deployment
-/// creates are given the same owner as bin/version.txt.
+/// Returns the path of bin/version.txt. Every installation has this file, so new files copy their
+/// owner from it.
 QString ownerReferenceFile(const QString &home);
 
 /// Returns the backups of an installation folder, oldest first. Fails if one cannot be read.
@@ -84,15 +85,15 @@ Result<QList<BackupSet>> listBackups(const QString &home);
 /// backups of `homes`.
 QString newBackupName(const QStringList &homes);
 
-/// Atomically renames the backup's folder. Naming a new backup commits it: from then on, an
-/// interrupted deployment can be detected and restored. Fails if the folder cannot be renamed.
+/// Atomically renames the backup's folder to `name`. A new backup has a temporary name, and this
+/// rename commits it. Fails if the folder cannot be renamed.
 Result<> renameBackup(BackupSet &backup, const QString &name);
 
 /// Flushes the backups to disk. Fails if a file system reports an error.
 Result<> flushBackupsToDisk(const QList<BackupSet> &backups);
 
-/// Marks the backups as applied by removing their `open` marker files, and flushes them to disk.
-/// Fails if either step fails.
+/// Records on disk that the deployment has finished, by deleting the in-progress marker file of
+/// each backup. Fails if a marker cannot be deleted or the file system cannot be synced.
 Result<> markBackupsApplied(const QList<BackupSet> &backups);
 
 /// Creates the metadata file `name` in a backup, readable only by its owner. Fails if the file
@@ -102,7 +103,8 @@ Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const Q
 /// Atomically replaces a metadata file of a committed backup. Fails if it cannot be written.
 Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text);
 
-/// Returns the content of the backup's `listContent` file. Fails if a path contains a line break.
+/// Returns the text of a backup's file list, with one line for each changed file. Fails if a path
+/// contains a line break.
 Result<QByteArray> formatSavedFilesList(const QList<SavedFile> &files);
 
 } // namespace das

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Presents an installation folder as it was before the first deployment, by replacing the files
-/// in `deployedFiles` with their original content.
+/// A read-only view of an installation folder as it was before the first deployment. Reading a
+/// deployed file returns the original content from the backup.
 class OriginalFilesView final : public PackSource {
 public:
     OriginalFilesView(const PackSource &home, const QList<WrittenFile> &deployedFiles)
@@ -53,7 +53,8 @@ private:
     const QList<WrittenFile> &m_deployedFiles;
 };
 
-/// Converts changes relative to the original files into changes relative to the current files.
+/// Makes `changes` apply to the files that are now on disk. The changes were computed against the
+/// original files, but earlier deployments have since replaced `deployedFiles`.
 void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<WrittenFile> &deployedFiles)
 {
     for (const WrittenFile &file : deployedFiles) {
@@ -102,8 +103,8 @@ Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &no
     rebaseOntoCurrentFiles(*changes, *deployedFiles);
     if (deployedFiles->isEmpty() || std::ranges::none_of(changes->files, onlyReordersLines))
         return changes;
-    // Avoid rewriting a file only to reorder its lines, such as the cluster members. Such a change
-    // is dropped if the current file already satisfies the plan.
+    // A change may only reorder lines, such as those that list the cluster members. Drop such a
+    // change if the file on disk already satisfies the plan, to avoid a needless rewrite.
     changeBuilder.setPack(home);
     const Result<NodeChanges> changesToCurrentFiles = changeBuilder.changesFor(node);
     if (!changesToCurrentFiles)

@@ -4,13 +4,14 @@
 
 namespace das {
 
-/// Returns the changes that deploy the plan to the installation folder of `node`, which is read
-/// through `home`. Fails if the backups cannot be read or the changes cannot be computed.
+/// Returns the file changes that bring the installation folder `home` of `node` in line with the
+/// plan. Fails if the backups cannot be read or the changes cannot be computed.
 ///
-/// Files that were deployed earlier and not edited since are computed from their originals in the
-/// backups, so the result matches a fresh installation. Files that only an earlier plan needed are
-/// reverted or removed (FileChange::after is empty). Added jars stay, as they may be in use.
-/// Call PackChanges::setPack() before using `changeBuilder` again.
+/// The changes start from the original files in the backups, so that edits of an earlier plan are
+/// reverted. Files that a user has edited since, and added jars, are not reverted. A change with
+/// empty new content removes the file.
+///
+/// This function replaces the pack of `changeBuilder`, so call setPack() before reusing it.
 Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &node,
                                   const PackSource &home);
 

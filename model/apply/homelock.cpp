@@ -101,29 +101,29 @@ Result<HomeLock> HomeLock::take(const QString &home)
             return tl::unexpected(removeResult.error());
     }
     QDir().rmdir(lockFolder);
-    const QString thisProcessLockFile = lockFileNameForProcess(::getpid());
+    const QString ownLockFileName = lockFileNameForProcess(::getpid());
     Result<> lockResult = makeFolders(lockFolder, home, kPrivateFolderMode);
     if (lockResult)
         lockResult = createFileWithOwnerOf(ownerReferenceFile(home), 0600,
-                                           lockFolder + u'/' + thisProcessLockFile, {});
+                                           lockFolder + u'/' + ownLockFileName, {});
     if (lockResult)
-        lockResult = checkFileOwnerMatchesHome(home, lockFolder + u'/' + thisProcessLockFile);
+        lockResult = checkFileOwnerMatchesHome(home, lockFolder + u'/' + ownLockFileName);
     if (!lockResult) {
         // A failure is harmless: the next das-setup process removes the stale lock file.
-        std::ignore = removeFile(lockFolder + u'/' + thisProcessLockFile);
+        std::ignore = removeFile(lockFolder + u'/' + ownLockFileName);
         QDir().rmdir(lockFolder);
-        // Remove the backup folder if it is empty. This process may have just created it as the
-        // wrong user, and the installation folder's owner could then not write backups there.
+        // Remove the backup folder if it is empty. If this process has just created the folder as
+        // the wrong user, the right user would be unable to write backups.
         QDir().rmdir(backupRoot);
         return tl::unexpected(lockResult.error());
     }
     // Look for other lock files again. If two processes create their lock files at the same time,
     // at least one of them sees the other's file and gives up.
     for (const QString &lockFileName : listLockFiles(lockFolder)) {
-        if (lockFileName == thisProcessLockFile)
+        if (lockFileName == ownLockFileName)
             continue;
         // Give up the lock. If the removal fails, a later process removes the stale lock file.
-        std::ignore = removeFile(lockFolder + u'/' + thisProcessLockFile);
+        std::ignore = removeFile(lockFolder + u'/' + ownLockFileName);
         return alreadyLockedError(home, lockFileName);
     }
     return HomeLock(home);

@@ -4,9 +4,9 @@
 
 namespace das {
 
-/// Locks an installation folder against other das-setup, apply.sh and rollback.sh processes for the
-/// lifetime of the object. The lock of a dead process is ignored. Releasing the lock also deletes
-/// an uncommitted backup.
+/// Locks an installation folder while the object exists, so that only one process at a time deploys
+/// or restores files there. A lock left by a dead process is ignored. The destructor also deletes
+/// any unfinished backup in the folder.
 class HomeLock {
 public:
     /// Acquires the lock. Fails if another process holds it, if the backup folder contains a

@@ -23,8 +23,8 @@ QDateTime backupTime(const QString &name)
     return time.toLocalTime();
 }
 
-/// Returns whether the backup `set` was made by `deployment`. The apply.sh script runs separately
-/// in each installation folder, so its backups count as one deployment if they are close in time.
+/// Returns whether `deployment` created the backup `set`. The apply.sh script gives each folder's
+/// backup a different name, so such backups are matched by their creation time instead.
 bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &set)
 {
     const QList<BackupSet> &sets = deployment.sets;

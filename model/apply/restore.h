@@ -14,16 +14,19 @@ struct LocalDeployment {
     QList<BackupSet> sets; ///< One backup for each folder that the deployment changed.
 };
 
-/// Returns the newest deployment to the installation folders `homes` that has not been undone, or
-/// one without backups if there is none. Runs of apply.sh in different folders within 15 minutes
-/// count as one deployment. Fails if the backups cannot be read.
+/// Returns the newest deployment to the installation folders `homes` that has not been undone. If
+/// there is none, the result contains no backups. Fails if the backups cannot be read.
+///
+/// Users run the apply.sh script once per folder, so runs within 15 minutes count as one
+/// deployment.
 Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.
 struct RestoredFile {
-    /// `before` is the hash of the current file, and `after` is its hash once it is restored.
+    /// The file's path, its current hash (`before`) and its hash after the restore (`after`).
     SavedFile file;
-    /// The path of the backup copy to restore. It does not exist if restoring removes the file.
+    /// The path of the file's copy in the backup. No copy exists if the deployment created the
+    /// file.
     QString copy;
     /// True if the file was edited after the deployment.
     bool isEdited = false;
@@ -31,17 +34,17 @@ struct RestoredFile {
     bool operator==(const RestoredFile &) const = default;
 };
 
-/// Returns the files that differ from their copies in `set`. Fails if a file cannot be read.
+/// Returns the files that restoring the backup `set` would change. Fails if a file cannot be read.
 Result<QList<RestoredFile>> filesToRestore(const BackupSet &set);
 
 /// Returns the current and the restored content of `file` for a preview. Fails if either cannot be
 /// read.
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file);
 
-/// Restores `sets` with restoreHomes(), and returns the folders that were restored.
+/// Undoes a deployment by restoring its backups `sets`. Returns the restored installation folders.
 ///
-/// Changes nothing and fails if a set is no longer the newest backup of its folder, or if a file
-/// was edited and `editedFilePolicy` is EditedFiles::Refuse.
+/// Fails without changing anything if a folder was deployed to or restored in the meantime. With
+/// EditedFiles::Refuse, it also fails if a user has edited a deployed file.
 Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles editedFilePolicy);
 
 } // namespace das

@@ -19,7 +19,8 @@ namespace das {
 
 namespace {
 
-/// Reads the file at `path`. Returns no bytes if `hash` is empty, which marks a missing file.
+/// Returns the content of the file at `path`. An empty `hash` means that the file does not exist,
+/// so the result is then empty.
 Result<QByteArray> readIfPresent(const QString &hash, const QString &path)
 {
     return hash.isEmpty() ? QByteArray() : readRegularFile(path);
@@ -48,8 +49,8 @@ Result<QList<EditedFile>> editedFiles(const BackupSet &backup)
     return filesEditedByHand;
 }
 
-/// Copies the current files into the backup, in place of the deployed versions, before a restore
-/// overwrites them. This preserves manual edits and allows a failed restore to be rolled back.
+/// Saves the current files in the backup before a restore overwrites them. This keeps manual edits
+/// from being lost, and allows a failed restore to be rolled back.
 Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
 {
     for (SavedFile &file : backup.files) {
@@ -94,7 +95,7 @@ Result<> restoreFiles(QList<BackupSet> &backups)
     return installFileVersion(backups, FileVersion::Saved);
 }
 
-/// Returns the installation folders to their state before restoreFiles() failed.
+/// Rolls back a failed restore by reinstalling the files that were in place before it started.
 Result<> revertFailedRestore(const QList<BackupSet> &backups)
 {
     return installFileVersion(backups, FileVersion::Written).and_then([&backups] {
@@ -140,30 +141,29 @@ Result<std::optional<BackupSet>> newestBackup(const QString &home)
     return backups->isEmpty() ? std::nullopt : std::optional(backups->last());
 }
 
-std::optional<BackupSet> newestBackupIfNamed(const QString &home, const QString &name)
+std::optional<BackupSet> newestBackupMatchingName(const QString &home, const QString &name)
 {
     const Result<std::optional<BackupSet>> latestBackup = newestBackup(home);
     return latestBackup && *latestBackup && (*latestBackup)->name == name ? *latestBackup
                                                                           : std::nullopt;
 }
 
-/// Returns true if an interrupted deployment had already written all its files. A deployment marks
-/// its backups as applied only after writing the last file, so it is enough to find one of its
-/// backups in the applied state.
+/// Returns true if the interrupted deployment that created `backup` had already written all its
+/// files. This is certain if any of its backups is marked as applied, because marking comes last.
 bool wasFullyDeployed(const BackupSet &backup)
 {
     return !backup.isBeingRestored &&
            std::ranges::any_of(backup.homes, [&backup](const QString &home) {
                const std::optional<BackupSet> siblingBackup =
-                   newestBackupIfNamed(home, backup.name);
+                   newestBackupMatchingName(home, backup.name);
                return siblingBackup && siblingBackup->state == BackupState::Applied;
            });
 }
 
-/// Locks the installation folders and returns the newest backup of each.
+/// Locks the installation folders `homes` and returns the newest backup of each.
 ///
-/// If a deployment was interrupted, only the backups of that deployment are returned. They may
-/// include backups in installation folders that are not in `homes`.
+/// An interrupted deployment must be undone first and as a whole. If there is one, the result
+/// contains only its backups, including those in folders that `homes` does not list.
 Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
                                                      std::vector<HomeLock> &locks)
 {
@@ -200,7 +200,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
         interruptedBackupNames.insert(backup.name);
         for (const QString &siblingHome : wasFullyDeployed(backup) ? QStringList() : backup.homes) {
             const std::optional<BackupSet> siblingBackup =
-                newestBackupIfNamed(siblingHome, backup.name);
+                newestBackupMatchingName(siblingHome, backup.name);
             if (siblingBackup && isInterrupted(*siblingBackup))
                 homesToVisit.append(siblingHome);
         }
@@ -271,8 +271,8 @@ Result<QStringList> recoverHomes(const QStringList &homes)
                 continue;
             if (!wasFullyDeployed(backup))
                 partlyDeployedHomes.append(home);
-            else if (const Result<> closeResult = markBackupsApplied({backup}); !closeResult)
-                return tl::unexpected(closeResult.error());
+            else if (const Result<> markResult = markBackupsApplied({backup}); !markResult)
+                return tl::unexpected(markResult.error());
         }
     }
     const Result<RestoreOutcome> outcome = restoreHomes(partlyDeployedHomes, EditedFiles::Refuse);

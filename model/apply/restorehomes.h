@@ -35,21 +35,24 @@ enum class EditedFiles : quint8 {
     Replace, ///< Overwrite them, but keep the edited content in the backup.
 };
 
-/// Restores the newest unrestored backup in all of `homes` or in none, including file modes, owners
-/// and timestamps. If a deployment was interrupted, only that deployment is undone, in all of its
-/// folders, even those not in `homes`. Fails if a folder is locked or a file operation fails.
+/// Restores each installation folder in `homes` from its newest backup, including file modes,
+/// owners and timestamps. Either all folders are restored or none. Fails if a folder is locked or a
+/// file operation fails.
+///
+/// If a deployment was interrupted, the function instead undoes that deployment in all its folders.
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited);
 
 /// Deletes the backups that were already restored, because they still contain passwords, and
 /// returns their paths. Fails if a folder is locked or a backup cannot be read or deleted.
 Result<QStringList> removeRestoredBackups(const QStringList &homes);
 
-/// Resolves interrupted deployments in `homes`. One that had written all its files is marked as
-/// applied, and any other is undone. Returns the restored folders. Fails if a file was edited since
-/// or restoring fails.
+/// Cleans up after interrupted deployments in the installation folders `homes`. A deployment is
+/// kept if it had written all its files, and undone otherwise. Returns the folders that were
+/// restored. Fails if a user has edited a deployed file or if restoring fails.
 Result<QStringList> recoverHomes(const QStringList &homes);
 
-/// Returns the folders in `homes` that have an interrupted backup. Fails if a backup is unreadable.
+/// Returns the installation folders in `homes` in which a deployment or restore was interrupted.
+/// Fails if a backup cannot be read.
 Result<QStringList> interruptedHomes(const QStringList &homes);
 
 } // namespace das

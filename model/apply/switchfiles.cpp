@@ -15,16 +15,16 @@ namespace {
 constexpr int kNewFolderPermissions = 0755;
 
 /// A pending replacement or removal of one file in an installation folder.
-struct StagedFileMove {
+struct StagedFileChange {
     QString target; ///< The path of the file, with symbolic links resolved.
     /// The temporary copy next to `target`. Empty if the file is to be removed.
     QString stagedCopyPath;
     std::optional<struct stat> statusWhenStaged; ///< Used to detect concurrent edits of `target`.
 };
 
-/// Returns the temporary path at which the replacement for `target` is prepared. The suffix keeps
-/// the server from loading it as a configuration file (facts: files, datasource files).
-QString stagedPath(const QString &target)
+/// Returns the temporary path for the new version of `target`. The path has an extra suffix, so
+/// that the server does not load the temporary file (facts: files, datasource files).
+QString temporaryPathFor(const QString &target)
 {
     return target + u".das-setup-new"_s;
 }
@@ -34,10 +34,10 @@ tl::unexpected<Error> concurrentEditError(const QString &path)
     return fail(Text::tr("was edited after the changes were computed; review them again"), path);
 }
 
-/// Copies the requested version of `file` next to its target and appends the move to `moves`. Does
-/// nothing if the target already has that content.
+/// Copies one version of `file` from the backup to a temporary file in the installation folder,
+/// and adds the pending rename to `stagedChanges`. Does nothing if the file is already up to date.
 Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion version,
-                   QList<StagedFileMove> &moves)
+                   QList<StagedFileChange> &stagedChanges)
 {
     const bool isDeploying = version == FileVersion::Written;
     const QString &desiredContentHash = isDeploying ? file.after : file.before;
@@ -52,11 +52,11 @@ Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion v
         return {};
     if (*currentHash != (isDeploying ? file.before : file.after))
         return isDeploying ? concurrentEditError(*target) : Result<>();
-    StagedFileMove move{*target, {}, *statusWhenStaged};
+    StagedFileChange move{*target, {}, *statusWhenStaged};
     if (!desiredContentHash.isEmpty()) {
         const QString backupCopyPath =
             isDeploying ? backup.newContentPath(file) : backup.oldContentPath(file);
-        move.stagedCopyPath = stagedPath(*target);
+        move.stagedCopyPath = temporaryPathFor(*target);
         const Result<> folderResult =
             makeFolders(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
         if (!folderResult)
@@ -69,12 +69,12 @@ Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion v
                        ? fail(Text::tr("is damaged; nothing was changed"), backupCopyPath)
                        : tl::unexpected(stagedCopyHash.error());
     }
-    moves.append(move);
+    stagedChanges.append(move);
     return {};
 }
 
-/// Fails if the target file was modified after the move was staged.
-Result<> checkTargetUnmodified(const StagedFileMove &move)
+/// Fails if the file that is about to be replaced or removed has changed since stageFile() read it.
+Result<> checkTargetUnmodified(const StagedFileChange &move)
 {
     const Result<std::optional<struct stat>> currentStatus = statusOf(move.target);
     if (!currentStatus)
@@ -91,7 +91,7 @@ Result<> checkTargetUnmodified(const StagedFileMove &move)
     return {};
 }
 
-Result<> commitMove(const StagedFileMove &move)
+Result<> applyStagedChange(const StagedFileChange &move)
 {
     if (const Result<> concurrentEditCheck = checkTargetUnmodified(move); !concurrentEditCheck)
         return concurrentEditCheck;
@@ -106,7 +106,7 @@ Result<> removeStagedFiles(const QList<BackupSet> &backups)
             const Result<QString> target = resolveTargetPath(backup.home, file.path);
             if (!target)
                 return tl::unexpected(target.error());
-            if (const Result<> removeResult = removeFile(stagedPath(*target)); !removeResult)
+            if (const Result<> removeResult = removeFile(temporaryPathFor(*target)); !removeResult)
                 return removeResult;
         }
     }
@@ -128,9 +128,9 @@ bool isSymlinkInto(const QString &link, const QString &home)
            resolvedTarget.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
 }
 
-/// Creates or removes the symbolic links recorded in the backup, so that they match `version`. A
-/// link is left alone if it now points outside the installation folder or cannot be removed.
-Result<> setSymlinksToVersion(const BackupSet &backup, FileVersion version)
+/// Creates or removes the symbolic links that the backup lists, to reach the state before or after
+/// the deployment. A link that now points outside the installation folder is never removed.
+Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 {
     for (const SavedLink &link : backup.links) {
         const bool shouldLinkExist = link.isRemoval == (version == FileVersion::Saved);
@@ -150,39 +150,40 @@ Result<> setSymlinksToVersion(const BackupSet &backup, FileVersion version)
 
 Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version)
 {
-    // Flush the backups to disk first, so that after a crash their file lists can be used to find
-    // and remove leftover temporary files.
+    // Sync the backups to disk before creating temporary files. After a crash, the backups are
+    // needed to find and remove those files.
     if (const Result<> cleanupResult =
             flushBackupsToDisk(backups).and_then([&backups] { return removeStagedFiles(backups); });
         !cleanupResult)
         return cleanupResult;
-    QList<StagedFileMove> moves;
-    QStringList foldersToFlush;
+    QList<StagedFileChange> stagedChanges;
+    QStringList foldersToSync;
     for (const BackupSet &backup : backups) {
-        // Flush through the installation folder too. Its subfolders are not enough, because a
-        // restore may delete them before the final flush.
-        foldersToFlush.append(backup.home);
+        // syncFileSystems() skips folders that do not exist, and a restore may delete subfolders.
+        // Add the installation folder itself, so that its file system is always synced.
+        foldersToSync.append(backup.home);
         for (const SavedFile &file : backup.files) {
-            if (const Result<> stageResult = stageFile(backup, file, version, moves); !stageResult)
+            if (const Result<> stageResult = stageFile(backup, file, version, stagedChanges);
+                !stageResult)
                 return stageResult;
         }
     }
-    for (const StagedFileMove &move : std::as_const(moves))
-        foldersToFlush.append(QFileInfo(move.target).path());
-    foldersToFlush.removeDuplicates();
-    if (const Result<> syncResult = syncFileSystems(foldersToFlush); !syncResult)
+    for (const StagedFileChange &move : std::as_const(stagedChanges))
+        foldersToSync.append(QFileInfo(move.target).path());
+    foldersToSync.removeDuplicates();
+    if (const Result<> syncResult = syncFileSystems(foldersToSync); !syncResult)
         return syncResult;
-    for (const StagedFileMove &move : std::as_const(moves)) {
-        if (const Result<> moveResult = commitMove(move); !moveResult)
-            return moveResult;
+    for (const StagedFileChange &move : std::as_const(stagedChanges)) {
+        if (const Result<> applyResult = applyStagedChange(move); !applyResult)
+            return applyResult;
     }
     for (const BackupSet &backup : backups) {
-        if (const Result<> linkResult = setSymlinksToVersion(backup, version); !linkResult)
+        if (const Result<> linkResult = updateSymlinks(backup, version); !linkResult)
             return linkResult;
         if (version == FileVersion::Saved)
             removeCreatedFolders(backup);
     }
-    return syncFileSystems(foldersToFlush);
+    return syncFileSystems(foldersToSync);
 }
 
 Result<QString> resolveTargetPath(const QString &home, const QString &path)

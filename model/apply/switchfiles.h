@@ -8,16 +8,16 @@ namespace das {
 /// The two versions of a file in a backup: before the deployment (Saved) and after it (Written).
 enum class FileVersion : quint8 { Saved, Written };
 
-/// Copies one version of the backups' files into their installation folders. Both deploying and
-/// restoring change files only through this function.
+/// Copies either the old or the new version of each file from the backups into the installation
+/// folders. A deployment installs the new version, and a restore installs the old one.
 ///
-/// All files are staged, verified by SHA-256 and flushed to disk before the first one is renamed.
-/// After a failure, some may be in place; switching to the other version reverts them. A file that
-/// matches neither version is an error for FileVersion::Written and is skipped for Saved.
+/// Each file is first written under a temporary name, verified by SHA-256 and synced to disk. Only
+/// then are the files renamed into place. If that fails halfway, install the other version to roll
+/// back. A file that a user has edited makes a deployment fail, and is skipped by a restore.
 Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version);
 
-/// Returns the full path of `path` in `home`, with symbolic links resolved if its folder exists.
-/// Fails if they cannot be resolved.
+/// Returns the full path of the file `path` in the installation folder `home`. If the file's parent
+/// folder exists, symbolic links are resolved, and the function fails if that is impossible.
 Result<QString> resolveTargetPath(const QString &home, const QString &path);
 
 /// Returns the SHA-256 hash of a file, or an empty string if it is missing. Fails if unreadable.

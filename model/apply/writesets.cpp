@@ -38,7 +38,7 @@ Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
     return locks;
 }
 
-QByteArray deploymentJson(const QStringList &homes)
+QByteArray homeListJson(const QStringList &homes)
 {
     return QJsonDocument(QJsonObject{{u"format"_s, u"das-setup-run"_s},
                                      {u"version"_s, 1},
@@ -82,8 +82,8 @@ Result<> createBackup(BackupSet &backup, qsizetype homeIndex, const QList<Metada
     return {};
 }
 
-/// Creates the backups and deploys their files. The folders must be locked. After a failure, some
-/// files may already be replaced.
+/// Creates the backups, then writes the new files into the installation folders. The caller must
+/// lock the folders first, and must roll back if this function fails.
 Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
                          const QList<MetadataFile> &metadata, const BackupFiller &fillBackup)
 {
@@ -99,14 +99,15 @@ Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
         if (const Result<> renameResult = renameBackup(backup, backupName); !renameResult)
             return renameResult;
     }
-    // Mark the backups as applied only after all files are in place. Crash recovery takes one
-    // applied backup as proof that the whole deployment finished.
+    // Mark the backups as applied only after all files are in place, because crash recovery
+    // assumes that the deployment finished if any of its backups is marked.
     return installFileVersion(backups, FileVersion::Written).and_then([&backups] {
         return markBackupsApplied(backups);
     });
 }
 
-/// Restores the files after a failed deployment. Returns `error`, extended if restoring fails too.
+/// Restores the previous files after a deployment failed with `error`. Returns that error, with
+/// recovery instructions appended if restoring fails too.
 Error rollBackDeployment(QList<BackupSet> &backups, Error error)
 {
     if (const Result<> restoreResult = installFileVersion(backups, FileVersion::Saved);
@@ -118,7 +119,7 @@ Error rollBackDeployment(QList<BackupSet> &backups, Error error)
         return error;
     }
     for (BackupSet &backup : backups) {
-        // Make the backup unnamed again, because releasing the lock deletes an unnamed backup.
+        // Give the backup its temporary name back, so that ~HomeLock() deletes it as unfinished.
         // If the rename fails, `das-setup restore` cleans up the backup later.
         if (!backup.name.isEmpty())
             std::ignore = renameBackup(backup, {});
@@ -139,7 +140,7 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
     for (qsizetype i = 0; i < backups.size(); ++i)
         backups[i].home = homes[i];
     if (const Result<> writeResult = backUpAndDeploy(
-            backups, homes, QList<MetadataFile>{{u"run.json"_s, deploymentJson(homes)}} + metadata,
+            backups, homes, QList<MetadataFile>{{u"run.json"_s, homeListJson(homes)}} + metadata,
             fillBackup);
         !writeResult)
         return tl::unexpected(rollBackDeployment(backups, writeResult.error()));

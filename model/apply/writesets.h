@@ -6,9 +6,8 @@
 
 namespace das {
 
-/// A callback that copies the old and the new version of each changed file into the backup `backup`
-/// and lists the files in it. `homeIndex` identifies the installation folder in
-/// deployWithBackups()'s `homes`.
+/// A callback that stores the old and the new version of each changed file in `backup`. It is
+/// called once per installation folder, and `homeIndex` is the index of that folder.
 using BackupFiller = std::function<Result<>(BackupSet &backup, qsizetype homeIndex)>;
 
 /// A metadata file that is stored in every backup of one deployment.
@@ -17,10 +16,9 @@ struct MetadataFile {
     QByteArray content;
 };
 
-/// Creates a backup in each installation folder of `homes`, lets `fillBackup` store the old and new
-/// files in it, and then deploys the new files to all folders or to none. The paths must have their
-/// symbolic links resolved. Fails if a folder is locked, has an interrupted deployment or cannot be
-/// written.
+/// Deploys new files to all installation folders in `homes` or to none, and returns the backups
+/// that it created. The callback `fillBackup` supplies the files. `homes` must be canonical paths.
+/// Fails if a folder is locked, has an interrupted deployment or cannot be written.
 Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
                                            const QList<MetadataFile> &metadata,
                                            const BackupFiller &fillBackup);

@@ -12,8 +12,8 @@ namespace das {
 struct WrittenFile {
     /// The path relative to the installation folder.
     QString path;
-    /// The content before the first deployment that is still applied or, if the file was edited
-    /// between two deployments, the edited content. Empty if the file did not exist.
+    /// The original content, from before the file was deployed. If a user edited the file between
+    /// two deployments, the edited content counts as the original. Empty if the file did not exist.
     QByteArray stock;
     /// The Unix permission bits of the original file.
     int originalPermissions = 0644;

@@ -11,8 +11,9 @@ namespace das {
 /// reuse the results that they computed for the first folder.
 class CachingPack final : public PackSource {
 public:
-    /// Makes `pack` the underlying source; it must outlive its use here. Returns true if all cached
-    /// files and listings are identical in `pack`. Otherwise clears the cache and returns false.
+    /// Switches to reading from `pack`, which is not copied and must stay alive. Returns true if
+    /// the cache is still valid because `pack` has the same content. Otherwise the cache is
+    /// cleared.
     bool setPack(const PackSource &pack);
     const PackSource &pack() const { return *m_underlyingPack; }
 

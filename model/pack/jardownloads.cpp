@@ -51,15 +51,15 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
 
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
-    QList<PackSurvey> surveysOfUsedPacks = packs.homes.values();
-    const auto getsFilesWithoutProductPack = [&packs](const NodePlan &node) {
+    QList<PackSurvey> inspectedPacks = packs.homes.values();
+    const auto hasOtherFileSource = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.filesPath()) || !node.templateNodeId.isEmpty();
     };
-    if (packs.source && (surveysOfUsedPacks.isEmpty() ||
-                         !std::ranges::all_of(plan.nodes, getsFilesWithoutProductPack)))
-        surveysOfUsedPacks.append(*packs.source);
-    const auto isMissingFromAnyPack = [&surveysOfUsedPacks](const auto &lacksJar) {
-        return surveysOfUsedPacks.isEmpty() || std::ranges::any_of(surveysOfUsedPacks, lacksJar);
+    if (packs.source &&
+        (inspectedPacks.isEmpty() || !std::ranges::all_of(plan.nodes, hasOtherFileSource)))
+        inspectedPacks.append(*packs.source);
+    const auto isMissingFromAnyPack = [&inspectedPacks](const auto &lacksJar) {
+        return inspectedPacks.isEmpty() || std::ranges::any_of(inspectedPacks, lacksJar);
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {

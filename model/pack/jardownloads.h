@@ -15,12 +15,12 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 /// fails, if the SHA-256 hash is wrong, or if `isCancelled` returns true.
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
 
-/// Returns the jar to download by hand if Maven is not available. This is `jar` itself, except that
-/// SVNKit and its dependencies are replaced by the single SVNKit jar that WSO2 provides.
+/// Returns the jar that the user should download by hand if Maven is not available. For SVNKit and
+/// its dependencies, this is WSO2's all-in-one SVNKit jar. Any other jar is returned unchanged.
 JarSource jarForManualDownload(const JarSource &jar);
 
-/// Adds the jar at `path` to the plan, as the driver of each matching connection that has none, or
-/// as an SVN client library if it is not a JDBC driver.
+/// Adds the jar at `path` to the plan. A JDBC driver is assigned to each connection of its database
+/// type that has no driver yet. Any other jar is added as a Subversion client library.
 void addJarToPlan(ClusterPlan &plan, const QString &path);
 
 } // namespace das

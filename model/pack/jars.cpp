@@ -81,8 +81,8 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
     const auto addPathIfUsableJar = [&paths](const QString &path) {
         const JarInfo jar = identifyJarByFileName(path);
         const DatabaseType *type = databaseTypeOfJar(jar.name());
-        // Jars of the kind JarKind::Other, such as the PostgreSQL driver, are accepted only in the
-        // version that DAS Setup would download. Other versions may need a newer Java.
+        // Some jars, such as the PostgreSQL driver, are accepted only in the exact version that
+        // DAS Setup downloads, because other versions may need a newer Java.
         const bool isDownloadableVersion =
             (type != nullptr && jar.name() == type->download.name) ||
             std::ranges::find(kSvnKitMavenJars, jar.name(), &JarSource::name) !=

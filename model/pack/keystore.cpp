@@ -102,7 +102,7 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
     for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0 && !reader.isAtEnd();
          --entriesLeft) {
         const bool isPrivateKeyEntry = reader.readNumber<quint32>() == kPrivateKeyTag;
-        const bool isKeyWithAlias =
+        const bool isRequestedKey =
             isPrivateKeyEntry &&
             QString::fromUtf8(readString()).compare(alias, Qt::CaseInsensitive) == 0;
         if (!isPrivateKeyEntry)
@@ -115,8 +115,9 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
             if (version > 1)
                 readString(); // Skip the certificate type.
             const QByteArrayView certificate = reader.readBytes(reader.readNumber<quint32>());
-            // The first certificate of a chain is the server's own, so the rest is not needed.
-            if (isKeyWithAlias)
+            // Return the first certificate of the chain, because it is the server's own
+            // certificate.
+            if (isRequestedKey)
                 return readCertificate(certificate);
         }
     }

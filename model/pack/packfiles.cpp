@@ -70,11 +70,11 @@ ConfigValue PackElement::value(const QString &path) const
             matches = document->index.find(xmlPath = xmlPath.parent(), id);
         return {.place = PackElement{document, matches.value(0, id)}.place()};
     }
-    // If an element is repeated, the product uses the last Axis2 parameter or Hadoop property, but
-    // the first of any other element (facts: files, repeated elements).
-    const bool productReadsLastMatch =
+    // If an XML element is repeated, the server normally uses the first one. For Axis2 parameters
+    // and Hadoop properties, it uses the last one (facts: files, repeated elements).
+    const bool usesLastOccurrence =
         path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
-    const PackElement match{document, productReadsLastMatch ? matches.last() : matches.first()};
+    const PackElement match{document, usesLastOccurrence ? matches.last() : matches.first()};
     const XmlElement &element = document->index.element(match.id);
     for (const XmlAttribute &attribute : element.attributes) {
         if (attribute.name == xmlPath.attribute)
@@ -144,11 +144,11 @@ QStringList PackFiles::editedFiles()
     const Facts facts = factsFor(m_profile, {}, node);
     QStringList paths;
     for (const EditTemplate &setting : m_profile.settings) {
-        if (!setting.stockValue || paths.contains(setting.path))
+        if (!setting.originalValuePattern || paths.contains(setting.path))
             continue;
         const ConfigValue actualValue = value(setting, facts);
         const QString text = actualValue.text.trimmed();
-        const QString originalValue = fillPlaceholders(*setting.stockValue, facts);
+        const QString originalValue = fillPlaceholders(*setting.originalValuePattern, facts);
         const bool isOriginalValue = originalValue.endsWith(u'*')
                                          ? text.startsWith(originalValue.chopped(1))
                                          : text == originalValue;

@@ -13,15 +13,16 @@ namespace das {
 /// The value of a setting in a configuration file, as the product would read it.
 struct ConfigValue {
     QString text = {};
-    /// The file and line of the value or, if it is missing, of the place where it is expected.
+    /// The file and line of the value. For a missing value, this is where it should be added.
     Place place = {};
     /// True if the file contains the setting. Otherwise `text` is the product's default value.
     bool exists = false;
-    /// The Secure Vault alias of the value. If set, `text` is empty (facts: vault, secure vault).
+    /// The name under which Secure Vault, WSO2's encrypted password store, holds the value. If an
+    /// alias is set, `text` is empty (facts: vault, secure vault).
     QString alias = {};
 };
 
-/// A parsed configuration file. Only `file` is set if the file is missing or unreadable.
+/// A parsed configuration file. If the file is missing or unreadable, it has a name but no content.
 struct PackDocument {
     QString file;
     SourceText source = {};
@@ -51,8 +52,8 @@ public:
     {
     }
 
-    /// Returns the current value of a setting that the product profile describes. `facts` holds the
-    /// template variables that fill the placeholders in the setting's XML path or property key.
+    /// Reads the current value of `setting` from its configuration file. `facts` supplies the
+    /// values for any ${name} placeholders in the setting's XML path or property key.
     ConfigValue value(const EditTemplate &setting, const Facts &facts = {});
     /// Returns the current value of the setting that the product profile calls `id`, such as
     /// "mail.host". Returns an empty value if the ID is unknown.

@@ -16,8 +16,8 @@ namespace {
 const QString kVersionFile = u"bin/version.txt"_s;
 constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
-/// A WSO2 product that is unsupported from `firstUnsupportedVersion` on, because it then uses WSO2
-/// Stream Processor instead of DAS for analytics.
+/// A WSO2 product whose later versions replaced DAS with WSO2 Stream Processor. DAS Setup does not
+/// support those versions.
 struct StreamProcessorProduct {
     QLatin1StringView name;
     QVersionNumber firstUnsupportedVersion;
@@ -102,9 +102,8 @@ QString kernelVersion(const PackSource &pack)
     return parseProductVersion(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// Returns the product profiles that match the pack's Carbon kernel version and product name. The
-/// name may occur in either carbon.xml or `versionLine`, because administrators sometimes change
-/// the name in carbon.xml.
+/// Returns the product profiles that match the pack's product name and Carbon kernel version. The
+/// name is looked up in both carbon.xml and `versionLine`, because users may edit carbon.xml.
 QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QString &versionLine)
 {
     const QString carbonKernelVersion = kernelVersion(pack);
@@ -121,8 +120,8 @@ QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QSt
     return profiles;
 }
 
-/// Returns the profile for `versionLine`, or nullptr. The profile `preferredId` is tried first,
-/// because loading all profiles takes longer than most commands do.
+/// Returns the product profile that matches `versionLine`, the text of bin/version.txt, or nullptr.
+/// The profile with the ID `preferredId` is tried first, because loading all profiles is slow.
 const ProductProfile *findProfile(const QString &versionLine, const QString &preferredId)
 {
     const ProductProfile *preferredProfile = profileById(preferredId);
@@ -133,8 +132,8 @@ const ProductProfile *findProfile(const QString &versionLine, const QString &pre
     return matchingProfile == builtInProfiles().end() ? nullptr : &*matchingProfile;
 }
 
-/// Returns the candidate with the ID `preferredId`, or else one whose ID occurs in `packPath`, or
-/// else the only candidate. Returns nullptr if the choice is ambiguous.
+/// Picks one of several matching product profiles. The profile with the ID `preferredId` wins, then
+/// a profile whose ID occurs in `packPath`. Returns nullptr if the choice remains ambiguous.
 const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candidates,
                                     const QString &preferredId, const QString &packPath)
 {
@@ -156,10 +155,9 @@ Result<bool> packContains(const PackSource &pack, const QString &path)
         [](const std::optional<PackFile> &file) { return file.has_value(); });
 }
 
-/// Returns an error message if the pack lacks the analytics server, and an empty string otherwise.
-/// The function looks for the server's carbon.xml, because Enterprise Integrator packs with and
-/// without analytics have the same bin/version.txt (facts: versions, folders).
-Result<QString> missingServerReason(const PackSource &pack, const ProductProfile &profile)
+/// Returns an error message if the product pack lacks the analytics server, or else an empty
+/// string. WSO2 Enterprise Integrator ships both with and without it (facts: versions, folders).
+Result<QString> missingAnalyticsServerMessage(const PackSource &pack, const ProductProfile &profile)
 {
     const QString carbonXml = profile.configuration + u"/carbon.xml"_s;
     const Result<bool> hasCarbonXml = packContains(pack, carbonXml);
@@ -193,9 +191,9 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
                     pack.describe(kVersionFile));
     // Limit the length of the version line, because error messages quote it.
     constexpr qsizetype kMaxLineLength = 200;
-    const QByteArray versionFilePrefix =
+    const QByteArray versionFileHead =
         (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxLineLength));
-    const QByteArray firstLine = versionFilePrefix.first((versionFilePrefix + '\n').indexOf('\n'));
+    const QByteArray firstLine = versionFileHead.first((versionFileHead + '\n').indexOf('\n'));
     RecognisedPack recognisedPack{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
 
     const auto markAsUnsupported = [&](const QString &cause) {
@@ -220,7 +218,8 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
     const ProductProfile *matchingProfile = findProfile(recognisedPack.versionLine, preferredId);
     if (matchingProfile == nullptr)
         return markAsUnsupported(unsupportedReason(recognisedPack.versionLine));
-    const Result<QString> missingServerMessage = missingServerReason(pack, *matchingProfile);
+    const Result<QString> missingServerMessage =
+        missingAnalyticsServerMessage(pack, *matchingProfile);
     if (!missingServerMessage)
         return tl::unexpected(missingServerMessage.error());
     if (!missingServerMessage->isEmpty())

@@ -17,7 +17,7 @@ struct RecognisedPack {
     QStringList candidateProductIds;
     /// A short message that explains why `profile` is nullptr.
     QString unsupportedReason;
-    /// The full error message for an unsupported pack: `unsupportedReason` and the list of
+    /// The full error message for an unsupported product. It gives the reason and lists the
     /// supported products.
     QString errorMessage;
 };

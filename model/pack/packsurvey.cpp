@@ -47,14 +47,14 @@ QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
     return missingPaths;
 }
 
-/// Returns the datasource files that are invalid or repeat a datasource. The server loads every
-/// *-datasources.xml file, including backup copies.
+/// Returns the *-datasources.xml files that are invalid or define a datasource a second time. All
+/// such files are checked, because the server loads even a user's backup copy.
 QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
                                                         const ProductProfile &profile)
 {
     QStringList names = files.dataSourceFiles();
-    // Sort the datasource files that WSO2 ships to the front. A duplicate datasource is reported in
-    // the later file, which is then the file that a user added, such as a backup copy.
+    // Check WSO2's own files first, so that a duplicate datasource is blamed on the file that a
+    // user added, such as a backup copy.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
         return std::ranges::count(profile.files, profile.configuration + u'/' + name,
                                   &FileTemplate::path) > 0;
@@ -167,8 +167,8 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
         if (const DatabaseType *type = databaseTypeOfJar(name))
             survey.driverJarByDatabaseType.insert(type->name, name);
     }
-    // Collect the installed jars, so that missing SVN client libraries can be reported. Their
-    // expected names follow WSO2's puppet-das module (facts: subversion, client libraries).
+    // Collect the names of the installed jars, so that missing Subversion client libraries can be
+    // reported (facts: subversion, client libraries).
     survey.installedJarNames = pack.fileNames(profile.driverFolder);
     survey.installedJarNames.removeIf(
         [](const QString &name) { return !name.endsWith(".jar"_L1); });

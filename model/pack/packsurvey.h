@@ -19,8 +19,8 @@
 
 namespace das {
 
-/// A *-datasources.xml file that prevents the server from loading any datasource, because it
-/// repeats a datasource of another file or is not valid XML (facts: files, datasource files).
+/// A *-datasources.xml file that is not valid XML or defines a datasource a second time. One such
+/// file prevents the server from loading any datasource (facts: files, datasource files).
 struct InvalidDatasourceFile {
     QString file;                         ///< The file name, without its folder.
     QStringList duplicateDatasourceNames; ///< The duplicate datasource names. Empty if the file is
@@ -60,15 +60,17 @@ struct PackSurvey {
     QString hazelcastXml;
     /// The datasource files that are invalid or repeat a datasource.
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
-    /// The database names in rdbms-config.xml that have neither an insert nor a merge query.
+    /// The databases for which rdbms-config.xml defines no SQL statement to store a record, that
+    /// is, neither an insert nor a merge query.
     QStringList databasesWithoutInsertQuery;
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
     QString mailSenderAndHost;
-    /// True if the setting for a minimum number of cluster members (the static quorum) is enabled
-    /// (facts: clustering, split brain).
+    /// True if analytics-config.xml enables the static quorum, which is a required minimum number
+    /// of cluster members (facts: clustering, split brain).
     bool isQuorumEnabled = false;
-    /// True if registry.xml mounts the config and governance registries from one <remoteInstance>.
+    /// True if the config registry and the governance registry use the same <remoteInstance>
+    /// element in registry.xml.
     bool registryMountsShareInstance = false;
     /// True if the administrator still has the default password.
     bool hasDefaultAdminPassword = false;
@@ -88,7 +90,7 @@ struct PackSurvey {
 /// The inspection results for a plan's product pack and its accessible installation folders.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    /// The result for each node, keyed by the path of its installation folder or snapshot file.
+    /// The inspection result for each node, keyed by the path from which its files were read.
     QHash<QString, PackSurvey> homes;
     JarInventory jars{}; ///< The jars on this computer.
 

@@ -44,8 +44,8 @@ bool isSnapshotFile(const QString &path);
 /// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// Returns the placeholders, such as "__kept_1_2__", that snapshot.sh put in place of passwords in
-/// the content `file`. The real passwords remain only in the original file on the node.
+/// Returns the password placeholders, such as "__kept_1_2__", in the file content `file`.
+/// snapshot.sh inserts them when it copies a node's files, so that passwords stay on the node.
 QSet<QString> secretPlaceholdersIn(const QByteArray &file);
 
 } // namespace das

@@ -53,8 +53,8 @@ Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 /// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
 Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
-    // Make "/" sort before all printable characters. A file "a" is then directly followed by "a/b",
-    // so comparing neighbouring names finds every conflict.
+    // Sort "/" before all printable characters, so that "a" is directly followed by "a/b". A name
+    // that is both a file and a folder can then be found by comparing neighbours.
     const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
     QStringList sortedNames;
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)

@@ -6,8 +6,8 @@ namespace das {
 
 namespace {
 
-/// The prefix of DB2's JDBC URLs. DB2 is not among the supported database types, but a DB2
-/// datasource must still be recognized so that it gets a validation query that DB2 accepts.
+/// The prefix of DB2's JDBC URLs. DAS Setup has no full DB2 support, but detects such URLs because
+/// DB2 needs its own connection validation query.
 constexpr auto kDb2Scheme = "jdbc:db2:"_L1;
 constexpr auto kDb2ValidationQuery = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
 
@@ -39,10 +39,10 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
     return databases;
 }
 
-/// Returns the name of the template flag, such as "vault.coversStores", that is true if the
-/// password of this kind of database may be stored in Secure Vault. Analytics databases have
-/// separate flags, because Spark's executors usually cannot read passwords from the vault.
-QString vaultConditionForDatabase(TableCreationMethod tables)
+/// Returns the name of the boolean template variable, such as "vault.coversStores", that decides
+/// whether a database's password is encrypted in Secure Vault. The variable depends on the kind of
+/// database, because Spark usually cannot decrypt the passwords of the databases that it uses.
+QString vaultFlagName(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::Product || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
@@ -50,9 +50,9 @@ QString vaultConditionForDatabase(TableCreationMethod tables)
                                                        : u"vault.isOn"_s;
 }
 
-/// Returns the JDBC URL to write. An equivalent existing URL is kept, unless it contains the user's
-/// password and a new password is being set. Keystore passwords in the existing URL are preserved,
-/// because the driver needs them.
+/// Returns the JDBC URL to write to the datasource. An equivalent existing URL is kept, unless it
+/// contains a password that is being replaced. A new URL inherits any keystore passwords from the
+/// existing URL, because the JDBC driver needs them.
 QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &datasource,
                    bool hasPassword = true)
 {
@@ -64,8 +64,8 @@ QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &datas
 }
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
-/// Returns an empty string if the database user changes, the database uses the plan's first
-/// connection, and no password was supplied.
+/// An empty string clears the old password. This happens if the user of the plan's main database
+/// connection replaces another user and no new password was supplied.
 std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const ClusterPlan &plan,
                                        const Secrets &secrets, const DatasourceInfo &datasource)
 {
@@ -73,8 +73,8 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
     if (secrets.contains(datasourcePasswordName))
         return secrets.value(datasourcePasswordName);
     const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
-    // Keep the existing password if the datasource's user does not change and is not the user
-    // of the plan's database connection. The connection's password belongs to another user.
+    // Keep the existing password if the datasource keeps a database user of its own, because the
+    // password in the plan belongs to a different user.
     const bool isUserChanged =
         effectiveUser(datasource.url, datasource.user) != nodeDatabase.user &&
         (nodeDatabase.hasNodeSpecificUrl || nodeDatabase.database.url.isEmpty());
@@ -86,21 +86,22 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
     return password || !isUserChanged || &connection != &plan.connection() ? password : QString();
 }
 
-/// Adds the template variables for a datasource's password and its Secure Vault alias. A vault that
-/// is already encrypted gets no new alias, because the new plain-text password would make the
-/// server fail to start (facts: vault, ciphertool.sh).
+/// Adds the template variables for a datasource's password. A password is moved into Secure Vault
+/// only if the vault is not yet encrypted, because a plain-text entry in an encrypted vault
+/// prevents the server from starting (facts: vault, ciphertool.sh).
 void addPasswordVariables(Facts &facts, const NodeDatabase &nodeDatabase,
                           const DatasourceInfo &datasource, std::optional<QString> password)
 {
     facts.flags[nodeDatabase.key + u".keepsVariable"_s] =
         nodeDatabase.isPlanned && password && !datasource.variable.isEmpty();
-    // Keep a ${name} placeholder, which the server resolves at startup (facts: files, values).
+    // Do not overwrite a password that is a ${name} placeholder, because the server fills it in at
+    // startup (facts: files, values).
     if (!datasource.variable.isEmpty())
         password.reset();
     const bool hasVaultAlias = !datasource.alias.isEmpty();
     const bool needsNewVaultAlias =
         !hasVaultAlias && datasource.variable.isEmpty() &&
-        facts.satisfies(vaultConditionForDatabase(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
+        facts.satisfies(vaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
     const bool isPasswordInVault =
         needsNewVaultAlias || (hasVaultAlias && facts.satisfies(u"vault.isOn"_s));
     facts.texts[nodeDatabase.key + u".alias"_s] =
@@ -120,8 +121,8 @@ void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     const QString variablePrefix = nodeDatabase.key + u'.';
     const QString url =
         urlToWrite(nodeDatabase, datasource, facts.satisfies(variablePrefix + u"hasPassword"_s));
-    // Leave the datasource's <username> unchanged if it already signs in as the planned user. A
-    // user name inside the JDBC URL can override <username>, so <username> may name someone else.
+    // Keep the <username> element if the datasource already signs in as the planned user. The
+    // element itself may name another user, because a user name in the JDBC URL overrides it.
     const bool keepsCurrentUser =
         !datasource.user.isEmpty() && url == datasource.url &&
         effectiveUser(datasource.url, datasource.user) == nodeDatabase.user;
@@ -145,9 +146,9 @@ void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     facts.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
-    // The profiles contain workarounds for SQL Server and PostgreSQL. Enable them only when a
-    // datasource switches to that database type: an existing database already has its tables, and
-    // its server may be too old for the workarounds.
+    // Apply the SQL workarounds for SQL Server and PostgreSQL only when a datasource switches to
+    // that database type. A database that is already in use has its tables, and may be too old to
+    // support the workarounds.
     const bool isDatabaseTypeChanged = nodeDatabase.isPlanned && currentDatabaseType != &type;
     const bool isRecordStore = nodeDatabase.tables == TableCreationMethod::Product;
     facts.flags[u"spark.comesToSqlServer"_s] |=
@@ -157,8 +158,8 @@ void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
         isDatabaseTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
 }
 
-/// Adds the template variables for a <remoteInstance> element of registry.xml. The element's
-/// cacheId is exactly "user@URL" of its datasource (facts: registry, cacheid).
+/// Adds the template variables for a <remoteInstance> element of registry.xml. Its cacheId is built
+/// as "user@URL" from the datasource's user and JDBC URL (facts: registry, cacheid).
 void addRegistryInstanceVariables(Facts &facts, const QString &key,
                                   const RegistryInstanceInfo &instance)
 {
@@ -173,7 +174,7 @@ void addRegistryInstanceVariables(Facts &facts, const QString &key,
 
 HomeNames defaultHomeNames(const ProductProfile &profile)
 {
-    const auto datasourceNamed = [](const QString &name) {
+    const auto makeDatasourceInfo = [](const QString &name) {
         return DatasourceInfo{name, u"jdbc/"_s + name};
     };
     HomeNames names;
@@ -181,8 +182,8 @@ HomeNames defaultHomeNames(const ProductProfile &profile)
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         names.sources.insert(sharedDatabase.key,
                              {sharedDatabase.datasourceName, sharedDatabase.jndiName});
-    names.sources.insert(u"users"_s, datasourceNamed(profile.traits.userDataSource));
-    names.sources.insert(u"registry"_s, datasourceNamed(profile.traits.registryDataSource));
+    names.sources.insert(u"users"_s, makeDatasourceInfo(profile.traits.userDataSource));
+    names.sources.insert(u"registry"_s, makeDatasourceInfo(profile.traits.registryDataSource));
     names.registry = {u"gov"_s, u"govregistry"_s};
     names.configRegistry = {u"config"_s, u"configregistry"_s};
     names.configMountInstanceId = names.registry.id;
@@ -221,7 +222,7 @@ QStringList filesWithPlainPasswords(const ProductProfile &profile, const Cluster
     QStringList files;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (sharedDatabase.isNeededBy(plan) &&
-            !facts.satisfies(vaultConditionForDatabase(sharedDatabase.tables)) &&
+            !facts.satisfies(vaultFlagName(sharedDatabase.tables)) &&
             !files.contains(sharedDatabase.datasourceFile))
             files.append(sharedDatabase.datasourceFile);
     }

@@ -69,16 +69,16 @@ QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts)
     for (const EditTemplate &editRule : file.edits) {
         if (!facts.satisfies(editRule.condition))
             continue;
-        const QList<TextMap> loopIterations = facts.lists.value(editRule.forEach, {TextMap()});
+        const QList<TextMap> variablesPerIteration =
+            facts.lists.value(editRule.forEach, {TextMap()});
         if (editRule.op.verb == EditVerb::SetChildren) {
             EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, facts, {}));
             op.value.clear();
-            const QStringList fragmentSegments = splitAtPlaceholders(editRule.op.value);
-            for (const TextMap &loopVariables : loopIterations)
-                op.items.append(
-                    substitutePlaceholders(fragmentSegments, facts, loopVariables, true));
+            const QStringList valueSegments = splitAtPlaceholders(editRule.op.value);
+            for (const TextMap &loopVariables : variablesPerIteration)
+                op.items.append(substitutePlaceholders(valueSegments, facts, loopVariables, true));
         } else {
-            for (const TextMap &loopVariables : loopIterations)
+            for (const TextMap &loopVariables : variablesPerIteration)
                 ops.append(fillEditPlaceholders(editRule.op, facts, loopVariables));
         }
     }

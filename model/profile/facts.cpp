@@ -11,22 +11,21 @@ namespace das {
 
 namespace {
 
-/// Returns the taskServerCount for tasks-config.xml. A server finishes starting only when this many
-/// nodes offer each kind of task (facts: clustering, task servers).
+/// Returns the taskServerCount setting, which is the number of nodes that a starting server waits
+/// for before it schedules tasks (facts: clustering, task servers).
 ///
-/// Returns 2, the product's default, if the plan has at least two receivers and two analyzers, and
-/// 1 otherwise. The result is also 1 if exactly one node has both roles: that node starts before
-/// the other analyzers and must not wait for them.
+/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. It is
+/// also 1 if exactly one node has both roles, because that node starts before the other analyzers.
 int taskServerCount(const ClusterPlan &plan)
 {
     const auto countNodesWith = [&plan](Roles roles) {
         return std::ranges::count_if(
             plan.nodes, [roles](const NodePlan &node) { return node.roles.testFlags(roles); });
     };
-    const bool receiversAndAnalyzersStartInPairs =
-        countNodesWith(Role::Receiver) >= 2 && countNodesWith(Role::Analyzer) >= 2 &&
-        countNodesWith(Role::Receiver | Role::Analyzer) != 1;
-    return receiversAndAnalyzersStartInPairs ? 2 : 1;
+    const bool canWaitForTwoServers = countNodesWith(Role::Receiver) >= 2 &&
+                                      countNodesWith(Role::Analyzer) >= 2 &&
+                                      countNodesWith(Role::Receiver | Role::Analyzer) != 1;
+    return canWaitForTwoServers ? 2 : 1;
 }
 
 /// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
@@ -37,8 +36,8 @@ bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
     return !wellKnownRole || node.roles.testFlag(*wellKnownRole);
 }
 
-/// Returns true if `listedMembers`, the existing member list of `currentNode`, is not empty,
-/// contains every other well-known member, and contains no address outside the plan.
+/// Returns true if the cluster members that `currentNode` already lists need no update. The list
+/// must not be empty, must contain all other well-known members, and must contain only plan nodes.
 bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &currentNode,
                           QHash<QString, qint64> listedMembers)
 {
@@ -50,8 +49,8 @@ bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &currentNode,
            listedMembers.isEmpty();
 }
 
-/// Adds a template variable, such as "spark.masterCount", for each setting in one section of the
-/// plan. Also adds a flag of the same name, which is false if the value is empty, 0 or false.
+/// Adds a template variable, such as "spark.masterCount", for each setting in `planSection`. Each
+/// variable can also be tested as a condition, and is false if its value is empty, 0 or false.
 void addPlanSettingVariables(Facts &facts, QLatin1StringView prefix, const auto &planSection)
 {
     for (const Setting &setting : settingsOf(planSection)) {
@@ -93,24 +92,24 @@ void addInstallationVariables(Facts &facts, const HomeNames &installedSettings,
         eventProcessorModes.append({{u"item.name"_s, mode}});
 }
 
-/// Returns the template variables for one file that is copied to the nodes. `planKey` identifies
-/// the plan setting that names the file, such as "deploymentSync/clientJars".
-TextMap copiedFileVariables(const QString &path, const QString &planKey)
+/// Returns the template variables that describe a file to copy to the nodes: its path, its name and
+/// the key of the plan setting that lists it, such as "deploymentSync/clientJars".
+TextMap templateVariablesForFile(const QString &path, const QString &planKey)
 {
     return {{u"item.path"_s, path},
             {u"item.fileName"_s, QFileInfo(path).fileName()},
             {u"item.where"_s, planKey}};
 }
 
-/// Adds the lists of JDBC drivers and SVN client libraries to copy. Plain jars are listed
-/// separately, because the server converts them to OSGi bundles itself
+/// Adds the template variables that list the JDBC drivers and Subversion client libraries to copy.
+/// OSGi bundles and plain jars get separate lists, because they are installed in different folders
 /// (facts: subversion, client libraries).
 void addJarListVariables(Facts &facts, const ClusterPlan &plan)
 {
     QList<TextMap> &drivers = facts.lists[u"database.driverJars"_s];
     for (const DatabaseConnection &connection : plan.connections) {
         const TextMap jar =
-            copiedFileVariables(connection.driverJar, connectionPlanKey("driverJar"_L1));
+            templateVariablesForFile(connection.driverJar, connectionPlanKey("driverJar"_L1));
         if (!connection.driverJar.isEmpty() && !drivers.contains(jar))
             drivers.append(jar);
     }
@@ -119,7 +118,7 @@ void addJarListVariables(Facts &facts, const ClusterPlan &plan)
     for (const QString &path :
          deploymentSync.kind == SyncKind::Svn ? deploymentSync.clientJars : QStringList())
         facts.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
-            copiedFileVariables(path, u"deploymentSync/clientJars"_s));
+            templateVariablesForFile(path, u"deploymentSync/clientJars"_s));
 }
 
 void addDeploymentSyncVariables(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
@@ -152,12 +151,10 @@ Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
     const ProductTraits &traits = profile.traits;
     // Only analyzers read spark-defaults.conf (facts: spark, settings).
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
-    // In most versions, Spark's executors cannot read Secure Vault, so analyzers keep the passwords
-    // of the analytics datasources in plain text. The statistics database is an exception: the
-    // executors receive its password already decrypted, except in API Manager Analytics 2.0.0
-    // (facts: vault, spark).
+    // In most versions, Spark cannot decrypt passwords from Secure Vault. Nodes that run Spark must
+    // therefore keep the passwords of the analytics databases in plain text (facts: vault, spark).
     const bool hasVault = plan.cluster.secureVault;
-    const bool areStorePasswordsInVault = hasVault && (traits.executorsReadVault || !runsSpark);
+    const bool encryptsAnalyticsPasswords = hasVault && (traits.executorsReadVault || !runsSpark);
     return {.flags = {
                 {u"product.hasFileSystem"_s, traits.hasAnalyticsFileSystem},
                 {u"product.hasWriteOptimizedStore"_s, traits.hasWriteOptimizedStore},
@@ -167,8 +164,8 @@ Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
                 {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
                 {u"node.runsSpark"_s, runsSpark},
                 {u"node.isHaWorker"_s, isHaWorker(plan, node)},
-                // Some versions lack the launcher option -dashboardNode
-                // (facts: launcher, role options).
+                // A dashboard-only node needs -D flags if its start script lacks the option
+                // -dashboardNode (facts: launcher, role options).
                 {u"node.needsLauncherFlags"_s,
                  node.roles == Roles(Role::Dashboard) && !traits.hasDashboardOption},
                 {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
@@ -178,9 +175,9 @@ Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
                 {u"cluster.isWka"_s, plan.cluster.membership == Membership::Wka},
                 {u"sync.isSvn"_s, plan.deploymentSync.kind == SyncKind::Svn},
                 {u"vault.isOn"_s, hasVault},
-                {u"vault.coversStores"_s, areStorePasswordsInVault},
+                {u"vault.coversStores"_s, encryptsAnalyticsPasswords},
                 {u"vault.coversStatistics"_s,
-                 areStorePasswordsInVault || (hasVault && traits.canEncryptStatisticsPassword)},
+                 encryptsAnalyticsPasswords || (hasVault && traits.canEncryptStatisticsPassword)},
             }};
 }
 
@@ -225,8 +222,8 @@ Facts NodeFactsBuilder::forNode(const NodePlan &node) const
     QList<TextMap> &flags = facts.lists[u"launcher.flags"_s];
     for (const QString &flag : startFlags(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
-    // A node's list of cluster members includes the node itself only in the minimum
-    // high-availability deployment pattern.
+    // List the well-known cluster members. A node does not list itself, except in WSO2's "minimum
+    // high availability" deployment pattern.
     QList<TextMap> &members = facts.lists[u"cluster.members"_s];
     for (qsizetype i = 0; i < m_memberAddresses.size(); ++i) {
         if (isWellKnownMember(m_plan, m_plan.nodes[i]) &&

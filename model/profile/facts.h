@@ -1,10 +1,9 @@
 #pragma once
 
 /// \file
-/// Computes the template variables of a node, called "facts" in the code. A product profile uses
-/// them in its ${name} placeholders and `when` conditions. change/ fills them into the profile's
-/// rules for editing configuration files, and import/ compares them with existing files. They are
-/// unrelated to the documented product behaviour in productfacts.h.
+/// Computes the template variables of a node, which the code calls "facts". The rules for editing
+/// configuration files use these variables in ${name} placeholders and `when` conditions. The code
+/// in change/ and import/ evaluates those rules. This file is unrelated to productfacts.h.
 #include "plan/secrets.h"
 #include "profile/homenames.h"
 
@@ -31,9 +30,9 @@ struct Facts {
     bool satisfies(const QString &condition) const;
 };
 
-/// Builds the template variables for nodes whose installation folders have the same datasource
-/// names and settings (HomeNames). Variables that are equal for all nodes are computed only once.
-/// The constructor's arguments must outlive the builder.
+/// Builds the template variables for several nodes, computing the cluster-wide ones only once. All
+/// the nodes must have the same existing settings. The constructor's arguments must outlive the
+/// builder.
 class NodeFactsBuilder {
 public:
     NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
@@ -78,14 +77,13 @@ QString fillPlaceholders(const QString &text, const Facts &facts);
 /// editor for the file's format escapes them.
 QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts);
 
-/// Adds the template variables for each datasource, such as "users.url" and "users.isPlanned", and
-/// for the registry mounts. `facts` must already contain the "vault.*" flags.
+/// Adds the template variables for all datasources and registry mounts, such as "users.url". The
+/// "vault.*" variables must already be in `facts`, because they decide where passwords are stored.
 void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                           const Secrets &secrets, const HomeNames &installedSettings);
 
-/// Returns the names of the datasource files whose passwords remain plain text on analyzers
-/// although the plan uses Secure Vault. Spark's executors cannot decrypt them
-/// (facts: vault, spark).
+/// Returns the datasource files that must keep plain-text passwords on analyzer nodes, because
+/// Spark cannot decrypt passwords from Secure Vault (facts: vault, spark).
 QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -12,10 +12,10 @@ struct DatasourceInfo {
     QString name;
     /// The JNDI name, by which registry.xml, user-mgt.xml and metrics.xml refer to the datasource.
     QString jndiName;
-    /// The currently configured JDBC URL. Empty in the result of defaultHomeNames().
+    /// The currently configured JDBC URL, or empty if no installation folder was read.
     QString url = {};
-    /// The name of the file that defines the datasource. In HomeNames::sources, it is empty if the
-    /// datasource is in the file where the product profile expects it.
+    /// The name of the file that defines the datasource. It may be empty if the datasource is in
+    /// its usual file.
     QString file = {};
     /// The currently configured database user.
     QString user = {};
@@ -30,7 +30,8 @@ struct RegistryInstanceInfo {
     QString id;
     /// The name of the <dbConfig> element that the instance refers to.
     QString configuration;
-    /// True if the cacheId has the usual form "user@URL". Only such a cacheId is kept up to date.
+    /// True if the <cacheId> element has the usual form "user@URL". A deployment updates the
+    /// element only in that case, so that a custom value is preserved.
     bool hasCacheId = true;
 };
 
@@ -39,26 +40,27 @@ struct RegistryInstanceInfo {
 struct HomeNames {
     /// The datasources, keyed by purpose, such as "local" or "users".
     QMap<QString, DatasourceInfo> sources;
-    /// The remaining datasources, which belong to no database of the plan.
+    /// The datasources that the plan does not manage, such as those that a user added.
     QList<DatasourceInfo> customDatasources;
     /// The name of the HBase datasource of the event store.
     QString hbaseDatasourceName = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
     QString hdfsDatasourceName = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
-    /// The registry instance that is mounted at /_system/governance.
+    /// The <remoteInstance> element that the governance registry (/_system/governance) uses.
     RegistryInstanceInfo registry;
-    /// The registry instance that is mounted at /_system/config if that has a separate database.
+    /// The <remoteInstance> element for a config registry (/_system/config) with its own database.
     RegistryInstanceInfo configRegistry;
-    /// The ID of the instance that is mounted at /_system/config if both mounts share a database.
+    /// The ID of the <remoteInstance> element that the config registry uses when it shares its
+    /// database with the governance registry.
     QString configMountInstanceId;
-    /// The analytics record stores, such as "EVENT_STORE_WO", that a deployment leaves unchanged
-    /// because they already use a cluster-wide datasource other than that of EVENT_STORE.
+    /// The names of the analytics record stores, such as "EVENT_STORE_WO", that already have their
+    /// own cluster-wide datasource. A deployment leaves these stores unchanged.
     QSet<QString> recordStoresToPreserve;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
     QHash<QString, qint64> members;
-    /// The names of the enabled <mode> elements that come before the high-availability mode in
-    /// event-processor.xml.
+    /// The enabled <mode> elements that precede the high-availability mode in event-processor.xml.
+    /// They must be disabled to use that mode, because the server uses the first enabled one.
     QStringList modesBeforeHighAvailability;
     /// True if clustering is enabled or a custom membership scheme is configured.
     bool hasMemberDiscovery = false;
@@ -70,7 +72,8 @@ struct HomeNames {
 
     // The remaining members describe installations that are already part of a cluster.
 
-    /// True if localMemberHost is a placeholder that a container replaces at startup.
+    /// True if the node's address in axis2.xml is a placeholder that is filled in at startup, as is
+    /// common in containers.
     bool setsAddressAtStartup = false;
     /// True if the event processor runs in distributed mode on Apache Storm.
     bool usesStorm = false;
@@ -78,8 +81,8 @@ struct HomeNames {
     bool hasPortOffsetOption = false;
     /// True if the node already runs the event processor as a high-availability (HA) worker.
     bool isHighAvailabilityWorker = false;
-    /// True if the event processor is in high-availability mode as a presenter, not as a worker
-    /// (facts: event processing, modes).
+    /// True if the node is a presenter in high-availability mode, which means that it displays
+    /// events but does not process them (facts: event processing, modes).
     bool isPresenter = false;
     /// The value of carbon.spark.master to use if the plan names no external Spark cluster.
     QString sparkMaster;

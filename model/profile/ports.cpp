@@ -93,8 +93,8 @@ std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
         const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // The first port is the Hazelcast port. Allow it to collide with another node's port,
-            // because no port offset can change it.
+            // Ignore a collision of the first port with another node. That is the Hazelcast port,
+            // which the port offset does not change.
             return !isDuplicate && isPort(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };
@@ -111,8 +111,7 @@ void FreePorts::assignPorts(NodePlan &node)
     m_plan.nodes.append(node);
     const qsizetype nodeIndex = m_plan.nodes.size() - 1;
     NodePlan &addedNode = m_plan.nodes[nodeIndex];
-    // Keep the default offset if no offset is free, which happens when the colliding ports are
-    // not affected by the port offset.
+    // Fall back to the default port offset if no offset avoids all port collisions.
     addedNode.portOffset = findFreePortOffset(nodeIndex).value_or(node.portOffset);
     addedNode.port = findFreeClusterPort(nodeIndex).value_or(node.port);
     node = addedNode;

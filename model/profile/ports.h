@@ -42,17 +42,17 @@ class FreePorts {
 public:
     FreePorts(ClusterPlan plan, const ProductProfile *profile);
 
-    /// Returns effectivePorts() for `node`, using a cache shared by all nodes with the same roles.
+    /// Returns all ports that `node` opens. The result is cached for nodes with the same roles.
     QList<EffectivePort> portsOf(const NodePlan &node) const;
     /// Returns the first free Hazelcast port on the host of the node at `nodeIndex`, starting at
     /// its configured port. Returns std::nullopt if no port up to 65535 is free.
     std::optional<int> findFreeClusterPort(qsizetype nodeIndex) const;
-    /// Returns the smallest port offset, starting at the product's default, at which the ports of
-    /// the node at `nodeIndex` collide with no port on its host.
-    /// Returns std::nullopt if none up to 1000 fits.
+    /// Returns the smallest port offset that avoids port collisions on the host of the node at
+    /// `nodeIndex`. Tries the offsets from the product's default up to 1000, and returns
+    /// std::nullopt if none works.
     std::optional<int> findFreePortOffset(qsizetype nodeIndex) const;
-    /// Assigns the default or next free Hazelcast port and port offset to a new node. The node is
-    /// remembered, so that later nodes on the same host get different ports.
+    /// Gives a new node a Hazelcast port and a port offset that are free on its host. Its ports
+    /// then count as used in later calls.
     void assignPorts(NodePlan &node);
 
 private:
@@ -61,8 +61,8 @@ private:
 
     ClusterPlan m_plan;
     const ProductProfile *m_profile;
-    /// Caches a node's ports at port offset 0. The key encodes the node's roles and whether it is a
-    /// high-availability worker, because those determine the ports.
+    /// Caches the ports at port offset 0. The key combines the two inputs that determine the ports:
+    /// the node's roles and whether it processes events in high-availability mode.
     mutable QHash<int, QList<EffectivePort>> m_portCacheByRoles;
 };
 

@@ -5,8 +5,8 @@
 
 namespace das {
 
-/// A documented fact about the WSO2 products, databases or clients. Each fact is one section of a
-/// page in resources/facts/.
+/// One section of the built-in documentation in resources/facts/. It describes a behaviour of the
+/// WSO2 products, databases or clients.
 struct ProductFact {
     QString name; ///< The name that comments and rules cite, such as "clustering, members".
     QString title;

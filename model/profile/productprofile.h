@@ -24,7 +24,7 @@ struct EditTemplate {
     /// The name of a list in Facts::lists. If set, the rule is applied once for each list item.
     QString forEach;
 
-    // The next three members describe the file that contains the setting, as in FileTemplate.
+    // The path and format of the configuration file that contains the setting.
 
     QString path;
     DocumentKind kind = DocumentKind::Xml;
@@ -35,11 +35,11 @@ struct EditTemplate {
 
     /// True if the product ignores leading and trailing whitespace in the value.
     bool isTrimmed = false;
-    /// The value in the original files, if it is known. A trailing "*" matches any suffix
+    /// The value with which WSO2 ships the setting, if it is known. A trailing "*" is a wildcard
     /// (facts: files, original settings).
-    std::optional<QString> stockValue;
-    /// The ID of the issue to report if importing a cluster finds an unexpected value for this
-    /// setting. The value is compared between nodes if `displayName` is set, or else with the plan.
+    std::optional<QString> originalValuePattern;
+    /// The ID of the issue to report if an imported node has an unexpected value for this setting,
+    /// such as "import.ha.host".
     QString issueId;
     /// The name shown to the user for a setting that must be equal on all nodes, such as "the
     /// cluster domain".
@@ -61,8 +61,8 @@ struct FileTemplate {
 /// Describes files, such as JDBC drivers, that are copied from this computer to each node.
 struct CopyTemplate {
     QString id;
-    /// The name of the list in Facts::lists that provides the files. Each item has the placeholders
-    /// "item.path", "item.fileName" and "item.where".
+    /// The name of the template variable that lists the files to copy, such as
+    /// "database.driverJars".
     QString forEach;
     /// The destination folder, relative to the installation folder.
     QString destinationFolder;
@@ -78,8 +78,8 @@ struct PortTemplate {
     QString condition;
     /// The condition under which the port offset is added to the number. Empty means always.
     QString offsetCondition;
-    /// Names who connects to the port: "cluster", "clients", "people", "local", or "none" for a
-    /// port that is open but unused.
+    /// Who connects to the port: "cluster" (other nodes), "clients" (programs), "people"
+    /// (browsers), "local" (the same host) or "none" (the port is open but unused).
     QString usedBy;
     /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
     QString description;
@@ -93,31 +93,32 @@ struct ProductTraits {
     /// True if index data is kept in a separate analytics file system, as in DAS 3.0.0
     /// (facts: event store, hdfs).
     bool hasAnalyticsFileSystem = false;
-    /// True if the product has the record store EVENT_STORE_WO (facts: event store, stores).
+    /// True if the product has EVENT_STORE_WO, a write-optimized record store for events
+    /// (facts: event store, stores).
     bool hasWriteOptimizedStore = false;
     /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
     bool hasDashboardOption = true;
-    /// True if the product has the machine learner that -DdisableMl turns off
+    /// True if the product includes WSO2 Machine Learner, which the flag -DdisableMl turns off
     /// (facts: launcher, flags).
     bool hasMachineLearner = false;
-    /// True if a starting server waits until as many nodes run as taskServerCount in
-    /// tasks-config.xml specifies (facts: clustering, task servers).
+    /// True if a server's startup blocks until enough nodes are running. The required number is
+    /// taskServerCount in tasks-config.xml (facts: clustering, task servers).
     bool waitsForTaskServers = false;
     /// True if the product pack includes an SQL script for MySQL in strict mode
     /// (facts: databases, mysql scripts).
     bool hasStrictMySqlScript = false;
     /// True if a hazelcast.xml file overrides axis2.xml (facts: clustering, hazelcast.xml).
     bool readsHazelcastXml = false;
-    /// The possible paths of the index node ID file, relative to the installation folder, with the
-    /// current location first. The server writes the file at its first start, and the ID determines
-    /// which index shards the node owns (facts: event store, node id).
-    /// Empty if there is no such file.
+    /// The possible paths of the file in which the server stores its node ID for the search index,
+    /// newest location first (facts: event store, node id). The paths are relative to the
+    /// installation folder. Empty if the product has no such file.
     QStringList nodeIdFiles;
-    /// True if the port offset applies to the HA ports 11224 and 10005 (facts: ports, port offset).
+    /// True if the port offset also shifts the event processor's high-availability ports, 11224 and
+    /// 10005 (facts: ports, port offset).
     bool haPortsFollowOffset = false;
     /// The port offset in the original carbon.xml.
     int portOffset = 0;
-    /// The value of -Xmx in the original launcher (facts: launcher, heap size).
+    /// The default maximum Java heap size (-Xmx) in the start script (facts: launcher, heap size).
     QString heapSize;
     /// True if Spark's executors can read passwords from Secure Vault (facts: vault, spark).
     bool executorsReadVault = false;
@@ -169,8 +170,8 @@ struct ProductProfile {
     QList<PortTemplate> ports;
     QList<FileTemplate> files;
     QList<CopyTemplate> copies;
-    /// A flat list of the rules for all settings that the profile changes or reads. Each rule's
-    /// condition includes that of its file. A rule that only reads has an empty EditOp::reason.
+    /// The rules for all settings that the profile changes or reads, across all files. A rule's
+    /// condition includes the condition of its file. Read-only rules have an empty `op.reason`.
     QList<EditTemplate> settings;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is

@@ -52,14 +52,14 @@ Result<ProductProfile> loadProfile(const QString &id)
 Result<QList<ProductProfile>> loadProfiles()
 {
     QList<ProductProfile> profiles;
-    QSet<QString> versionLines;
+    QSet<QString> seenVersionStrings;
     for (const QString &id : profileIds()) {
         const Result<ProductProfile> profile = loadProfile(id);
         if (!profile)
             return tl::unexpected(profile.error());
-        if (versionLines.contains(profile->versionLine))
+        if (seenVersionStrings.contains(profile->versionLine))
             return fail(u"the version line must be unique"_s, id + u".xml"_s);
-        versionLines.insert(profile->versionLine);
+        seenVersionStrings.insert(profile->versionLine);
         profiles.append(*profile);
     }
     return profiles;

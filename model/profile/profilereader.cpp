@@ -21,7 +21,7 @@ constexpr std::array kEditVerbKeywords{
     Keyword{EditVerb::Ensure, "ensure"_L1}, Keyword{EditVerb::SetChildren, "set-children"_L1},
     Keyword{EditVerb::JavaOption, "java-option"_L1}};
 
-/// The optional XML attributes that edit elements and <read> elements have in common.
+/// The optional XML attributes that every rule accepts, whether it edits or only reads a setting.
 const QStringList kOptionalRuleAttributes{u"secret"_s, u"default"_s, u"trimmed"_s,
                                           u"stock"_s,  u"issue"_s,   u"what"_s};
 
@@ -122,7 +122,7 @@ private:
         if (name == "traits"_L1)
             readTraits(element);
         else if (name == "use"_L1)
-            readUseElement(element);
+            readIncludeElement(element);
         else if (name == "port"_L1)
             readPort(element);
         else if (name == "copy"_L1)
@@ -155,7 +155,7 @@ private:
             traits.*trait.value = element.attribute(trait.word);
     }
 
-    void readUseElement(const QDomElement &element)
+    void readIncludeElement(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"part"_s});
         if (!m_xml.result())
@@ -199,7 +199,7 @@ private:
                                  .reason = element.attribute(u"why"_s)});
     }
 
-    /// Reads the attributes that edit elements and <read> elements have in common.
+    /// Reads the XML attributes that every rule has, whether it edits or only reads a setting.
     EditTemplate readRuleAttributes(const QDomElement &element)
     {
         EditTemplate setting;
@@ -208,13 +208,13 @@ private:
         setting.op.secret = m_xml.boolean(element, u"secret"_s);
         setting.op.defaultValue = optionalAttribute(element, u"default"_s);
         setting.isTrimmed = m_xml.boolean(element, u"trimmed"_s);
-        setting.stockValue = optionalAttribute(element, u"stock"_s);
+        setting.originalValuePattern = optionalAttribute(element, u"stock"_s);
         setting.issueId = element.attribute(u"issue"_s);
         setting.displayName = element.attribute(u"what"_s);
         return setting;
     }
 
-    /// Reads a <read> element, which describes a setting that is imported but never edited.
+    /// Parses a <read> element, which describes a setting that DAS Setup reads but never changes.
     void readImportedSetting(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"id"_s, u"file"_s, u"at"_s},

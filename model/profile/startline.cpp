@@ -77,7 +77,7 @@ QString startLine(const ProductProfile &profile, const NodePlan &node, bool flag
         commandWords =
             QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + commandWords;
     QStringList options = launcherOptions(profile, node, flagsInLauncher);
-    // "start" goes after a role option, as in WSO2's guides, but before any -D flags.
+    // Order the arguments as WSO2's guides do: "-receiverNode start", but "start -Dname=true".
     options.insert(roleOption(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
     return (commandWords + options).join(u' ');
 }
@@ -86,18 +86,18 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
 {
     const Role roleStartOrder[] = {Role::Receiver, Role::Analyzer, Role::Indexer, Role::Dashboard};
     QList<QList<NodePlan>> startGroups;
-    QStringList scheduledNodeIds;
+    QStringList groupedNodeIds;
     for (const Role role : roleStartOrder) {
         QList<NodePlan> startGroup;
         for (const NodePlan &node : plan.nodesWith(role)) {
-            if (!scheduledNodeIds.contains(node.id))
+            if (!groupedNodeIds.contains(node.id))
                 startGroup.append(node);
         }
         std::stable_partition(startGroup.begin(), startGroup.end(), [&plan](const NodePlan &node) {
             return node.id == plan.deploymentSync.autoCommitNode;
         });
         for (const NodePlan &node : startGroup)
-            scheduledNodeIds.append(node.id);
+            groupedNodeIds.append(node.id);
         if (!startGroup.isEmpty())
             startGroups.append(startGroup);
     }

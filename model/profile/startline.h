@@ -7,21 +7,22 @@
 
 namespace das {
 
-/// Returns the Java system properties to set to true for a node with `roles` (facts: launcher,
-/// flags). The list is empty if the node has all roles, or if the launcher has an
-/// option for its single role.
+/// Returns the Java system properties, such as "disableIndexing", that restrict a server to `roles`
+/// when set to true. The list is empty if the node has all roles, or if an option of the start
+/// script such as -receiverNode is used instead (facts: launcher, flags).
 QStringList startFlags(const ProductProfile &profile, Roles roles);
 
-/// Returns true if Spark binds to the address in SPARK_LOCAL_IP, as it does from carbon-analytics
-/// 1.2.7 on. Those versions are recognized by their write-optimized event store.
+/// Returns true if the product's Spark binds to the address in the environment variable
+/// SPARK_LOCAL_IP. This is the case from carbon-analytics 1.2.7 on.
 bool readsSparkLocalIp(const ProductProfile &profile);
 
-/// Returns the value of SPARK_LOCAL_IP for the node, or an empty string if the node does not use
-/// it. Without the variable, Spark binds to the most recently created interface, such as docker0.
+/// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
+/// node does not need it. The variable keeps Spark from binding to an interface such as docker0.
 QString sparkAddress(const ProductProfile &profile, const NodePlan &node);
 
-/// Returns the launcher arguments that select the node's roles: an option such as -receiverNode, or
-/// -D flags. Set `flagsInLauncher` if the node's launcher script already contains startFlags().
+/// Returns the start script's arguments that select the node's roles: an option such as
+/// -receiverNode, or -D flags. If `flagsInLauncher` is true, the -D flags are omitted because the
+/// script already contains them.
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
                             bool flagsInLauncher);
 
@@ -30,9 +31,9 @@ QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
 /// The command sets SPARK_LOCAL_IP if the node needs it.
 QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher);
 
-/// Returns the nodes in groups that start together: receivers, analyzers, indexers, then
-/// dashboards. Each node appears only in its earliest group. The node that commits artifacts to
-/// Subversion is the first in its group.
+/// Returns the nodes in groups, in the order in which they must start: receivers, analyzers,
+/// indexers, then dashboards. A node with several roles appears only in its earliest group. The
+/// node that commits to Subversion comes first within its group.
 QList<QList<NodePlan>> startOrder(const ClusterPlan &plan);
 
 } // namespace das

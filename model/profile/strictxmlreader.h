@@ -37,8 +37,8 @@ public:
     /// Returns the attribute `name`, which must be a whole number that is not negative.
     int number(const QDomElement &element, const QString &name);
 
-    /// Checks that `element` has all `requiredNames` attributes, and no others than the `optional`
-    /// ones.
+    /// Records an error if `element` lacks a required attribute, or has an attribute that is
+    /// neither required nor optional.
     void checkAttributes(const QDomElement &element, const QStringList &requiredNames,
                          const QStringList &optional = {});
     /// Checks that `element` contains neither text nor elements.

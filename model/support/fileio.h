@@ -26,12 +26,12 @@ Result<QByteArray> readRegularFile(const QString &path);
 /// Atomically replaces the file at `path` by writing a temporary file and renaming it. Symbolic
 /// links are followed, and devices and pipes are written directly. Fails if writing fails.
 ///
-/// A new file gets `permissions`. An existing file keeps its mode, unless `permissions` is
-/// kPrivateFileMode, and keeps its owner if the process runs as root.
+/// `permissions` normally applies only to a new file, but kPrivateFileMode is also applied to an
+/// existing one. If the process runs as root, an existing file keeps its owner.
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions);
 
-/// The file name suffix of the copy that preserves a file before it is overwritten ("a.md~").
+/// The suffix for the backup copy of an overwritten file: "a.md" is saved as "a.md~".
 inline const QString kBackupCopySuffix = u"~"_s;
 
 /// Writes a world-readable file. If the file exists with different content, it is first copied to

@@ -17,7 +17,7 @@ namespace das {
 
 namespace {
 
-thread_local int t_englishScopeDepth = 0;
+thread_local int t_englishOnlyScopeCount = 0;
 
 /// Translates the application's own texts, unless an EnglishTextScope object exists in this thread.
 class Translator : public QTranslator {
@@ -31,7 +31,7 @@ public:
     QString translate(const char *context, const char *source, const char *disambiguation,
                       int count) const override
     {
-        if (t_englishScopeDepth > 0)
+        if (t_englishOnlyScopeCount > 0)
             return {};
         QString text = QTranslator::translate(context, source, disambiguation, count);
         // Wrap %1 to %9 in Unicode bidirectional isolates (U+2068, U+2069), so that an argument
@@ -46,8 +46,8 @@ private:
     BidiIsolation m_isolation;
 };
 
-/// Replaces the translator with the object name `name`. The new one is installed only if its
-/// translation file was loaded.
+/// Removes the installed translator named `name`, and installs `translator` in its place if
+/// `isLoaded` is true.
 void replaceTranslator(const QString &name, QTranslator *translator, bool isLoaded)
 {
     // Deleting the previous translator also uninstalls it.
@@ -122,12 +122,12 @@ void useLanguage(const QString &code, BidiIsolation isolation)
 
 EnglishTextScope::EnglishTextScope()
 {
-    ++t_englishScopeDepth;
+    ++t_englishOnlyScopeCount;
 }
 
 EnglishTextScope::~EnglishTextScope()
 {
-    --t_englishScopeDepth;
+    --t_englishOnlyScopeCount;
 }
 
 } // namespace das

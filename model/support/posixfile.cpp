@@ -112,8 +112,8 @@ Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
     return {};
 }
 
-/// Creates the file `to` with the content `bytes`. Its owner is taken from `referenceStatus`, the
-/// fstat() result of the open file `from`, and its extended attributes are copied from `from`.
+/// Creates the file `to` with the content `bytes`, and gives it the owner and extended attributes
+/// of the open file `from`. `referenceStatus` must be the result of fstat() for `from`.
 Result<> createFileWithMetadata(const FileDescriptor &from, const struct stat &referenceStatus,
                                 mode_t mode, const QString &to, const QByteArray &bytes,
                                 bool shouldCopyTimestamps)
