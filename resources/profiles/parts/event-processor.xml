@@ -1,6 +1,5 @@
-<!-- Configures the mode of the event processor in event-processor.xml, where the first enabled mode
-     takes effect. Two receiver nodes get the high-availability (HA) mode. All other nodes keep
-     single-node mode, or stay presenters, which only display events
+<!-- Selects the event processor's mode in event-processor.xml. The two receiver nodes get
+     high-availability (HA) mode. Other nodes keep single-node mode, or keep only displaying events
      (facts: event processing, modes). A cluster that uses Apache Storm is left unchanged. -->
 <part>
     <file path="${product.configuration}/event-processor.xml" kind="xml" when="!node.usesStorm">

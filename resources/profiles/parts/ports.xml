@@ -1,6 +1,5 @@
 <!-- Lists every port that a server can open, and whether the port offset in carbon.xml applies to
-     it (facts: ports, port list). The server never opens port 8005, and an HA worker does not open
-     the presenter port. -->
+     it (facts: ports, port list). Port 8005 is omitted because the server never opens it. -->
 <part>
     <port id="https" number="9443" users="people" what="Web console and services (HTTPS)"/>
     <port id="http" number="9763" users="people" what="Web console and services (HTTP)"/>

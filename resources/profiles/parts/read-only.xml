@@ -1,7 +1,7 @@
-<!-- Lists settings that DAS Setup reads from an installation folder but never writes. File paths
-     are relative to the configuration folder. The `what` attribute is the display name under which
-     the import lists a value that differs from `default`. The `issue` attribute is the ID of the
-     issue to report if the nodes have different values. -->
+<!-- Lists the settings that DAS Setup reads when it imports a cluster but never writes. Attributes:
+     file     the file's path, relative to the configuration folder
+     what     the setting's display name, shown if its value differs from the default
+     issue    the ID of the issue to report if the nodes have different values -->
 <part>
     <read id="membership.scheme" file="axis2/axis2.xml" at="/axisconfig/clustering/parameter[@name='membershipScheme']"
           default="wka" what="the membership scheme"/>

@@ -1,7 +1,7 @@
-<!-- Configures the record stores for events and processed data. Each store needs both a datasource
-     and a reference to it in analytics-config.xml, and a listed store that cannot be reached is a
-     fatal error (facts: event store, stores). The `category` property is left in place, because
-     only RDBMS stores use it and HBase stores ignore it. -->
+<!-- Configures the record stores, which are the databases for events and processed data. Each store
+     needs a datasource and an entry in analytics-config.xml, and must be reachable for the server
+     to start (facts: event store, stores). Switching a store to HBase keeps its `category`
+     property, because HBase ignores it. -->
 <part>
     <file path="${product.configuration}/datasources/analytics-datasources.xml" kind="xml">
         <set id="processedDb.url" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/url"

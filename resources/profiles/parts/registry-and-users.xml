@@ -1,9 +1,9 @@
-<!-- Configures the local registry of each node, the shared registry and the shared user store. The
-     original datasources are edited in place, because two datasources with the same name are a
+<!-- Configures three databases: each node's own registry, the shared registry and the shared user
+     store. Existing datasources are edited rather than added again, because a duplicate name is a
      fatal error (facts: files, datasource files). -->
 <part>
-    <!-- validationInterval is shorter than any restart of MySQL, so a pool never hands out a
-         connection that a restart has broken. -->
+    <!-- Keep validationInterval shorter than a MySQL restart, so that the connection pool detects
+         broken connections before it reuses them. -->
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml">
         <set id="carbonDb.user" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/username"
              value="${local.user}" when="local.isPlanned" why="The user of the database"/>

@@ -1,7 +1,7 @@
-<!-- Configures host names, the port offset and the deployment synchronizer in carbon.xml. Existing
-     elements are edited in place, because the server uses the first value of a key and ignores
-     later ones (facts: files, repeated elements). Keep the node-specific rules last, so that the
-     result of the earlier rules can be reused for all nodes. -->
+<!-- Configures host names, the port offset and the deployment synchronizer in carbon.xml. Elements
+     are edited rather than added again, because the server ignores duplicates
+     (facts: files, repeated elements). Keep the node-specific rules last, so that the result of
+     the other rules can be cached for all nodes. -->
 <part>
     <file path="${product.configuration}/carbon.xml" kind="xml">
         <uncomment id="server.offset" at="/Server/Ports/Offset" value="${node.portOffset}" default="0" when="!node.hasOffsetOption"

@@ -1,6 +1,6 @@
-<!-- Sets the Java options that make Enterprise Integrator 6.0.0 to 6.1.1 access its folders through
-     Spark's symbolic link. Do not simplify the ".." in the paths, because "link/.." means the
-     parent folder of the link's target (facts: spark, link options). -->
+<!-- Spark needs the same installation path on every node, which a symbolic link provides. These
+     Java options make Enterprise Integrator 6.0.0 to 6.1.1 use it (facts: spark, link options).
+     Do not simplify ".." in the paths, because "link/.." is the parent of the link's target. -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <java-option id="launcher.link.configuration" at="-Dcarbon.das.symlink.config.dir.path" value="${spark.symbolicLink}/conf"
