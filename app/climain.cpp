@@ -16,7 +16,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Makes glibc keep freed memory, so that the buffers for one node's files are reused for the next.
+/// Stops glibc from returning freed memory to the system. This saves time, because similar buffers
+/// are allocated again for every node of the cluster.
 void configureMallocToKeepMemory()
 {
 #ifdef __GLIBC__
@@ -32,9 +33,9 @@ int main(int argc, char *argv[])
 {
     configureMallocToKeepMemory();
     const QCoreApplication application(argc, argv);
-    std::signal(SIGPIPE, SIG_IGN); // A closed pipe is then reported as an ordinary write error.
+    std::signal(SIGPIPE, SIG_IGN); // Report a closed pipe as a write error instead of dying.
     das::useLanguage(das::bestSupportedLanguage(QLocale::system().uiLanguages()));
-    // A locked keyring prompts the user, so wait longer if a user is likely to be at the terminal.
+    // Unlocking the keyring needs user input, so use a longer timeout when run from a terminal.
     das::DesktopKeyring keyring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
     const das::Secrets environment = das::secretsFromEnvironment();
     das::clearPasswordVariables();

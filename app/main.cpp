@@ -79,7 +79,8 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     const QStringList widthAndHeight = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
     const QSize size(widthAndHeight.value(0).toInt(&isNumber), widthAndHeight.value(1).toInt());
     wizard.resize(isNumber ? size : kScreenshotSize);
-    // An empty PATH hides Ansible, so that no page connects to the nodes during the screenshots.
+    // Clear PATH so that the wizard cannot find Ansible. Otherwise, a page could open SSH
+    // connections to the nodes while the screenshots are taken.
     qputenv("PATH", {});
     // Move the mouse pointer off the window, so that the screenshots show no hover effects.
     QCursor::setPos(kScreenshotSize.width() * 4, 0);
@@ -119,23 +120,24 @@ int main(int argc, char *argv[])
     const das::Command command = das::wizardCommand();
     QCommandLineParser parser;
     parser.setApplicationDescription(command.description);
-    const QCommandLineOption help = parser.addHelpOption();
+    const QCommandLineOption helpOption = parser.addHelpOption();
     const QCommandLineOption versionOption = parser.addVersionOption();
     addArguments(parser, command);
-    const QString page = u"page"_s;
+    const QString pageOptionName = u"page"_s;
     const QString screenshotsOptionName = u"screenshots"_s;
     if (!parser.parse(QApplication::arguments()))
         return printError(parser.errorText(), ExitUsage);
-    // Handle --help and --version here, because process() exits without destroying the application.
-    if (parser.isSet(help))
+    // Handle --help and --version here, because QCommandLineParser::process() would call exit() and
+    // skip the destructor of QApplication.
+    if (parser.isSet(helpOption))
         return print(parser.helpText());
     if (parser.isSet(versionOption))
         return print(QApplication::applicationName() + u' ' + QApplication::applicationVersion() +
                      u'\n');
     parser.process(application); // Handles --help-all.
-    if (parser.isSet(page) && !das::stepIds().contains(parser.value(page)))
+    if (parser.isSet(pageOptionName) && !das::stepIds().contains(parser.value(pageOptionName)))
         return printError(das::Text::tr("Unknown page %1. Pages: %2.")
-                              .arg(parser.value(page), das::stepIds().join(u", "_s)),
+                              .arg(parser.value(pageOptionName), das::stepIds().join(u", "_s)),
                           ExitUsage);
 
     Q_INIT_RESOURCE(appicon);
@@ -150,14 +152,14 @@ int main(int argc, char *argv[])
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshotsOptionName))
         return writeScreenshots(wizard, parser.value(screenshotsOptionName));
-    if (parser.isSet(page))
-        wizard.goToStep(parser.value(page));
+    if (parser.isSet(pageOptionName))
+        wizard.goToStep(parser.value(pageOptionName));
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
         // Rendering the icon and loading the keyring library are slow, so do both only after the
         // window has appeared.
         QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
         das::RememberedPasswords::of(session).setKeyring(keyring);
-        if (!parser.isSet(page))
+        if (!parser.isSet(pageOptionName))
             wizard.showOpenedPlan();
         wizard.offerRecovery();
     });

@@ -4,7 +4,7 @@
 
 namespace das {
 
-/// Returns the command line of das-setup-wizard, without the options that QCommandLineParser adds.
+/// Returns the description of das-setup-wizard's command line options, except --help and --version.
 Command wizardCommand();
 
 } // namespace das

@@ -12,14 +12,15 @@ void runAnsible(CommandContext &context)
     if (!work)
         return;
     if (const Result<> fits = checkRollout(work->plan); !fits)
-        return context.stop(ExitUsage, fits.error());
-    const std::optional<PackSurveys> packs = surveyPacks(startsOfBundles(*work), *work, context);
+        return context.reportError(ExitUsage, fits.error());
+    const std::optional<PackSurveys> packs =
+        inspectNodeSources(startsOfBundles(*work), *work, context);
     if (!packs)
         return;
     printPackWarnings(*work, *packs, context);
     const Result<WrittenExport> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
-        return context.stop(ExitFailure, written.error());
+        return context.reportError(ExitFailure, written.error());
     context.printWrittenPaths(written->paths, written->notes);
 }
 

@@ -43,11 +43,11 @@ bool recover(const QList<NodePlan> &nodes, CommandContext &context)
         homes.append(node.home);
     const Result<QStringList> recovered = recoverHomes(homes);
     if (!recovered) {
-        context.stop(ExitFailure, recovered.error());
+        context.reportError(ExitFailure, recovered.error());
         return false;
     }
     for (const QString &home : *recovered)
-        context.message(Text::tr("%1: restored after an interrupted deployment").arg(home));
+        context.printMessage(Text::tr("%1: restored after an interrupted deployment").arg(home));
     return true;
 }
 
@@ -62,7 +62,7 @@ Result<QList<HomeChanges>> changesOf(const QList<NodeStart> &starts, const Clust
             return [&homes, &context, notes = node.notes,
                     home = HomeChanges(node.nodeId, starts[index].path, node.files)] {
                 for (const QString &note : notes)
-                    context.message(home.nodeId + u": "_s + note);
+                    context.printMessage(home.nodeId + u": "_s + note);
                 homes.append(home);
             };
         };
@@ -76,7 +76,8 @@ bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &cont
     const bool isRunning = std::ranges::any_of(packs.homes, &PackSurvey::isRunning);
     if (!isRunning || isYesGiven || context.askYesNo(Text::tr("Deploy anyway?")))
         return true;
-    context.stop(ExitUsage, {Text::tr("nothing was changed; stop the server, or use --yes")});
+    context.reportError(ExitUsage,
+                        {Text::tr("nothing was changed; stop the server, or use --yes")});
     return false;
 }
 
@@ -87,7 +88,7 @@ void runApply(CommandContext &context)
         return;
     const Result<QList<NodePlan>> nodes = chosenNodes(*work, context.text(u"--node"_s));
     if (!nodes)
-        return context.stop(ExitUsage, nodes.error());
+        return context.reportError(ExitUsage, nodes.error());
     QList<NodeStart> starts;
     for (const NodePlan &node : *nodes)
         starts.append({node, node.home});
@@ -95,29 +96,29 @@ void runApply(CommandContext &context)
         return;
     if (!recover(*nodes, context))
         return;
-    std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
+    std::optional<PackSurveys> packs = inspectNodeSources(starts, *work, context);
     if (!packs)
         return;
     const Result<QList<HomeChanges>> homes = changesOf(starts, *work, context);
     if (!homes)
-        return context.stop(ExitFailure, homes.error());
+        return context.reportError(ExitFailure, homes.error());
     for (const HomeChanges &home : *homes) {
         if (home.files.isEmpty())
             packs->homes.remove(home.home); // nothing is written there
     }
     printPackWarnings(*work, *packs, context);
-    if (!isConfirmed(*packs, context.flag(u"--yes"_s), context))
+    if (!isConfirmed(*packs, context.hasFlag(u"--yes"_s), context))
         return;
     const Result<QList<AppliedHome>> applied = applyToHomes(*homes, planToJson(work->plan));
     if (!applied)
-        return context.stop(applied.error());
+        return context.reportError(applied.error());
     for (const AppliedHome &home : *applied) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
         context.print(Text::tr("backup: %1").arg(home.backup));
     }
     if (applied->isEmpty())
-        context.message(Text::tr("All nodes on this computer are up to date"));
+        context.printMessage(Text::tr("All nodes on this computer are up to date"));
 }
 
 } // namespace

@@ -19,28 +19,29 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
 {
     const QList<JarInfo> jarsOnThisComputer = scanForJars({}).discoveredJars;
     for (const JarSource &jar : missingJars(plan, packs)) {
-        // Skip a jar that an earlier download, such as WSO2's SVNKit bundle, already provides.
+        // One download can provide several of the missing jars, so skip a jar that is no longer
+        // missing.
         if (!jarFileNames(missingJars(plan, packs)).contains(jar.name))
             continue;
         Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
-        const JarSource manualDownload = jarForManualDownload(jar);
-        const auto manuallyDownloadedJar =
-            std::ranges::find(jarsOnThisComputer, QString(manualDownload.name), &JarInfo::name);
-        if (!path && manualDownload.artifact.isEmpty() &&
+        const JarSource manualDownloadSource = jarForManualDownload(jar);
+        const auto manuallyDownloadedJar = std::ranges::find(
+            jarsOnThisComputer, QString(manualDownloadSource.name), &JarInfo::name);
+        if (!path && manualDownloadSource.artifact.isEmpty() &&
             manuallyDownloadedJar != jarsOnThisComputer.end())
             path = manuallyDownloadedJar->path;
         if (!path)
             return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
-                            .arg(Error{path.error().message, manualDownload.name}.text(),
-                                 manualDownload.page));
-        context.message(*path);
+                            .arg(Error{path.error().message, manualDownloadSource.name}.text(),
+                                 manualDownloadSource.page));
+        context.printMessage(*path);
         addJarToPlan(plan, *path);
     }
-    // Validate the plan again and print its database warnings. Some of them depend on the JDBC
-    // drivers, so `das-setup check` could not report them before the drivers were downloaded.
+    // Print the warnings about database connections now. Some of these warnings can be detected
+    // only after the JDBC drivers have been downloaded.
     for (const Issue &issue : validate(plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
-            context.message(formatIssue(issue));
+            context.printMessage(formatIssue(issue));
     }
     return {};
 }
@@ -50,23 +51,23 @@ void runBundle(CommandContext &context)
     std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
-    const bool wantsFullBundles = context.flag(u"--full"_s);
-    if (const Result<> notAFolderResult =
+    const bool wantsFullBundles = context.hasFlag(u"--full"_s);
+    if (const Result<> zipSourceCheck =
             wantsFullBundles ? checkIsNoFolder(work->source) : Result<>();
-        !notAFolderResult)
-        return context.stop(ExitUsage, notAFolderResult.error());
+        !zipSourceCheck)
+        return context.reportError(ExitUsage, zipSourceCheck.error());
     const QList<NodeStart> nodeSources = startsOfBundles(*work);
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
-    const std::optional<PackSurveys> packs = surveyPacks(nodeSources, *work, context);
+    const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
     const Interruption interruption;
-    if (context.flag(u"--fetch-jars"_s)) {
+    if (context.hasFlag(u"--fetch-jars"_s)) {
         if (const Result<> downloadResult =
                 downloadMissingJars(work->plan, *packs, interruption, context);
             !downloadResult)
-            return context.stop(ExitFailure, downloadResult.error());
+            return context.reportError(ExitFailure, downloadResult.error());
     }
     printPackWarnings(*work, *packs, context);
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isRequested(); };
@@ -74,9 +75,9 @@ void runBundle(CommandContext &context)
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
     if (!exportResult && interruption.isRequested())
-        return context.stop(ExitFailure, exportResult.error());
+        return context.reportError(ExitFailure, exportResult.error());
     if (!exportResult)
-        return context.stop(exportResult.error());
+        return context.reportError(exportResult.error());
     context.printWrittenPaths(exportResult->paths, exportResult->notes);
 }
 

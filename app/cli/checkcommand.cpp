@@ -26,18 +26,19 @@ void runCheck(CommandContext &context)
     const QList<Issue> issues = validate(work->plan, work->profile, packs);
     for (const Issue &issue : issues)
         context.printListItem(formatIssue(issue), issueToJson(issue));
-    context.finishItemList();
+    context.printJsonItems();
 
     if (!packs.source && !packPath.isEmpty())
-        context.message(
+        context.printMessage(
             Text::tr("%1 is not on this computer, so its files and jars are not checked")
                 .arg(packPath));
     const auto formatIssueCount = [&issues](Severity severity) {
         return QString::number(std::ranges::count(issues, severity, &Issue::severity));
     };
-    context.message(Text::tr("errors: %1, warnings: %2, hints: %3")
-                        .arg(formatIssueCount(Severity::Error), formatIssueCount(Severity::Warning),
-                             formatIssueCount(Severity::Hint)));
+    context.printMessage(Text::tr("errors: %1, warnings: %2, hints: %3")
+                             .arg(formatIssueCount(Severity::Error),
+                                  formatIssueCount(Severity::Warning),
+                                  formatIssueCount(Severity::Hint)));
     if (std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end())
         context.exitCode = ExitNegative;
 }

@@ -147,10 +147,10 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         return;
     }
     for (const Command &command : allCommands) {
-        const CLI::App &verbParser = *rootParser.get_subcommand(command.name.toStdString());
-        if (!verbParser.parsed())
+        const CLI::App &subcommandParser = *rootParser.get_subcommand(command.name.toStdString());
+        if (!subcommandParser.parsed())
             continue;
-        readArguments(command, verbParser, context);
+        readArguments(command, subcommandParser, context);
         command.run(context);
     }
 }
@@ -162,7 +162,7 @@ int runCli(const QStringList &arguments, CliStreams streams)
     CommandContext context{streams};
     parseAndRunCommand(arguments, context);
     if (!streams.out.flush())
-        context.stop(ExitFailure, {Text::tr("the output is incomplete: writing failed")});
+        context.reportError(ExitFailure, {Text::tr("the output is incomplete: writing failed")});
     return context.exitCode;
 }
 

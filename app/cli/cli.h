@@ -19,10 +19,10 @@ struct CliStreams {
     std::ostream &out;          ///< Receives the results of the command.
     std::ostream &err;          ///< Receives errors, warnings and prompts.
     Secrets environment = {};   ///< The passwords from environment variables.
-    Keyring *keyring = nullptr; ///< The keyring to search for passwords, or nullptr for none.
+    Keyring *keyring = nullptr; ///< The keyring with saved passwords. May be nullptr.
 };
 
-/// The exit codes of das-setup. exitCodeRows() describes them for the help and the man page.
+/// The exit codes of the das-setup program.
 enum ExitCode : int {
     ExitDone = 0,     ///< The command succeeded and found no errors or differences.
     ExitNegative = 1, ///< The command found errors or differences, or a test failed.

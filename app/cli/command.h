@@ -23,7 +23,7 @@ struct Completion {
         Folder,
         Choice,     ///< One of `choices`.
         ChoiceList, ///< Several of `choices`, separated by commas.
-        Node,       ///< A node ID from the plan file that the user has already typed.
+        Node,       ///< A node ID from the plan file that is named on the command line.
         NodeFile,   ///< A node ID and a file, in the form NODE=FILE.
         User,       ///< The name of a user on this computer.
     };
@@ -31,9 +31,8 @@ struct Completion {
 
     Kind kind = Kind::Nothing;
     QString suffix = {}; ///< The file extension without the dot, such as "dasplan".
-    /// Returns the words that the shell offers for Kind::Choice and Kind::ChoiceList. This is a
-    /// function because some lists are slow to compute, and only the generator of the completion
-    /// scripts needs them.
+    /// Returns the words to offer for tab completion. The list is computed on demand, because that
+    /// can be slow and only the generator of the completion scripts needs it.
     ChoiceProvider choices = nullptr;
 
     static Completion file(const QString &extension) { return {Kind::File, extension}; }
@@ -63,12 +62,12 @@ struct CommandOption {
     bool isPositional() const { return !name.startsWith(u"--"); }
 };
 
-/// Describes one verb (subcommand) of das-setup, or the command line of the wizard. The parser,
-/// the output of --help, the man pages and the shell completions all use this description.
+/// Describes a command, such as `das-setup check`, and its options. The argument parser, the --help
+/// text, the man pages and the shell completions are generated from this description.
 struct Command {
     QString name;
-    QString description;  ///< A one-line summary for the list of verbs.
-    QString details;      ///< Further sentences for the verb's own help. May be empty.
+    QString description;  ///< A one-line summary for the list of subcommands in the help.
+    QString details;      ///< Additional text for the subcommand's --help. May be empty.
     QStringList examples; ///< Complete example command lines.
     QList<CommandOption> options;
     void (*run)(CommandContext &context) = nullptr;

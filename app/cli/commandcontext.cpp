@@ -24,7 +24,7 @@ void CommandContext::print(const QString &line) const
     streams.out << oneLine(line).toStdString() << '\n';
 }
 
-void CommandContext::message(const QString &line) const
+void CommandContext::printMessage(const QString &line) const
 {
     streams.err << oneLine(line).toStdString() << '\n';
 }
@@ -47,7 +47,7 @@ void CommandContext::printListItem(const QString &line, const QJsonObject &objec
         print(line);
 }
 
-void CommandContext::finishItemList() const
+void CommandContext::printJsonItems() const
 {
     if (wantsJson())
         printJson(QJsonDocument(jsonItems).toJson(QJsonDocument::Indented));
@@ -56,14 +56,14 @@ void CommandContext::finishItemList() const
 void CommandContext::printWrittenPaths(const QStringList &paths, const QStringList &notes) const
 {
     for (const QString &note : notes)
-        message(note);
+        printMessage(note);
     for (const QString &path : paths) {
         if (!path.endsWith(kBackupCopySuffix))
             print(path);
         else if (QFileInfo::exists(path.chopped(kBackupCopySuffix.size())))
-            message(Text::tr("%1: backup of the previous file").arg(path));
+            printMessage(Text::tr("%1: backup of the previous file").arg(path));
         else
-            message(Text::tr("%1: renamed, because it is no longer in the plan").arg(path));
+            printMessage(Text::tr("%1: renamed, because it is no longer in the plan").arg(path));
     }
 }
 
@@ -71,7 +71,7 @@ bool CommandContext::write(const QString &path, const QByteArray &bytes)
 {
     const Result<bool> wasBackupCopyMade = writeFileWithBackupCopy(path, bytes);
     if (!wasBackupCopyMade)
-        stop(ExitFailure, wasBackupCopyMade.error());
+        reportError(ExitFailure, wasBackupCopyMade.error());
     else if (*wasBackupCopyMade)
         printWrittenPaths({path + kBackupCopySuffix});
     return wasBackupCopyMade.has_value();
@@ -91,15 +91,15 @@ bool CommandContext::askYesNo(const QString &question) const
     return std::getline(streams.in, answer) && (answer == "y" || answer == "Y");
 }
 
-void CommandContext::stop(ExitCode code, const Error &error)
+void CommandContext::reportError(ExitCode code, const Error &error)
 {
-    message(error.text());
+    printMessage(error.text());
     exitCode = code;
 }
 
-void CommandContext::stop(const Error &error)
+void CommandContext::reportError(const Error &error)
 {
-    stop(error.file.isEmpty() ? ExitUsage : ExitFailure, error);
+    reportError(error.file.isEmpty() ? ExitUsage : ExitFailure, error);
 }
 
 std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context)
@@ -107,7 +107,7 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
     Result<ClusterPlan> plan = readFile(file).and_then(
         [&file](const QByteArray &bytes) { return planFromJson(bytes, file); });
     if (!plan) {
-        context.stop(ExitUsage, plan.error());
+        context.reportError(ExitUsage, plan.error());
         return std::nullopt;
     }
     const QDir folder = QFileInfo(file).absoluteDir();
@@ -129,7 +129,7 @@ std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext
     if (work && work->profile == nullptr) {
         const QString errorFormat =
             Text::tr("product: \"%1\" is not supported; see `das-setup products`");
-        context.stop(ExitUsage, {errorFormat.arg(work->plan.product), file});
+        context.reportError(ExitUsage, {errorFormat.arg(work->plan.product), file});
         return std::nullopt;
     }
     return work;
@@ -145,7 +145,7 @@ std::optional<ClusterWork> loadValidPlan(CommandContext &context)
             continue;
         const QString text =
             u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id, issue.fix.label);
-        context.stop(ExitUsage, {text, work->planFile});
+        context.reportError(ExitUsage, {text, work->planFile});
     }
     return context.exitCode == ExitDone ? work : std::nullopt;
 }
@@ -154,7 +154,7 @@ std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QStri
                                             CommandContext &context)
 {
     if (path.isEmpty()) {
-        context.stop(
+        context.reportError(
             ExitUsage,
             {Text::tr("source: enter the product pack: the zip from WSO2, or its unpacked folder"),
              work.planFile});
@@ -164,16 +164,16 @@ std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QStri
     const Result<std::optional<Error>> packRefusalReason = pack.and_then(
         [&](const auto &openedPack) { return refusalOf(*openedPack, *work.profile); });
     if (!packRefusalReason)
-        context.stop(ExitFailure, packRefusalReason.error());
+        context.reportError(ExitFailure, packRefusalReason.error());
     else if (*packRefusalReason)
-        context.stop(ExitUsage, **packRefusalReason);
+        context.reportError(ExitUsage, **packRefusalReason);
     else
         return std::move(*pack);
     return nullptr;
 }
 
-std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &nodeSources, const ClusterWork &work,
-                                       CommandContext &context)
+std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSources,
+                                              const ClusterWork &work, CommandContext &context)
 {
     PackSurveys packs;
     CachingPack packReadCache;
@@ -194,9 +194,8 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &nodeSources, cons
         else
             packs.homes.insert(path, packSurvey);
     }
-    // With Membership::Keep, the Hazelcast membership settings are read from each node's
-    // installation folder. Therefore inspect that folder too, even for a node whose other files
-    // come from the product pack.
+    // If the plan keeps the nodes' existing Hazelcast membership settings, validation needs those
+    // settings. Read them from the installation folders of the nodes that were not inspected above.
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::Keep && path == work.source)
             packs.homes.insert(surveyInstallationFolders({node.home}, work.plan.product));
@@ -209,7 +208,7 @@ void printPackWarnings(const ClusterWork &work, const PackSurveys &packs,
 {
     for (const Issue &issue : validate(work.plan, work.profile, packs)) {
         if (isPackContentRule(issue.id) && issue.severity == Severity::Warning)
-            context.message(formatIssue(issue));
+            context.printMessage(formatIssue(issue));
     }
 }
 

@@ -5,12 +5,11 @@
 
 namespace das {
 
-/// Returns all verbs of das-setup, in the order in which the help lists them.
+/// Returns all subcommands of das-setup, in the order in which the help lists them.
 QList<Command> commands();
 
-// Each of the following functions describes one verb (subcommand). To add a verb, create
-// <verb>command.cpp, declare its function here, and add it to commands() in cli.cpp. The build
-// then generates its man page section and its shell completions.
+// Each of the following functions describes one subcommand. To add a subcommand, create
+// <name>command.cpp, declare its function here, and add it to commands() in cli.cpp.
 Command sampleCommand();
 Command productsCommand();
 Command checkCommand();
@@ -29,7 +28,7 @@ Command rolloutCommand();
 Command importCommand();
 Command snapshotCommand();
 
-// The following functions return the options that several verbs share.
+// The following functions return the options that several subcommands share.
 CommandOption planOption();
 CommandOption secretsOption();
 /// Returns the --json option. `jsonKeys` lists the keys of the printed objects, such as "id,

@@ -22,8 +22,8 @@ QStringList passwordNamesToCreateDatabases(const ClusterPlan &plan)
     return passwordNames;
 }
 
-/// Prints whether each database was created or already existed, and which databases received
-/// tables. Databases that an administrator must create are left out.
+/// Prints whether each database was created or already existed. Then lists the databases in which
+/// tables were created.
 void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &preparedDatabases,
                           const CommandContext &context)
 {
@@ -42,19 +42,19 @@ void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &prep
         context.print(u"tables   "_s + name);
 }
 
-/// Prints the SQL and the instructions for each server whose databases an administrator must
-/// create.
+/// Prints SQL and instructions for the administrator of each database server on which das-setup
+/// cannot create the databases itself.
 void printSqlForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
     for (const ClusterPlan &serverPlan : serversNeedingAdministrator(work.plan)) {
         const DatabaseConnection &connection = serverPlan.connection();
         const QString file = databasesFile(work.plan, connection);
-        context.message(
+        context.printMessage(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
                      createDatabasesCommand(serverPlan, file).trimmed()));
-        context.message(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
-                            .arg(kDatabasesScript));
+        context.printMessage(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
+                                 .arg(kDatabasesScript));
         context.printText(createDatabasesSql(*work.profile, serverPlan));
     }
 }
@@ -64,14 +64,14 @@ void createDatabases(ClusterWork &work, CommandContext &context)
     if (!loadSecrets(work, passwordNamesToCreateDatabases(work.plan), context))
         return;
     const Result<PreparedDatabases> preparedDatabases =
-        context.flag(u"--tables"_s)
+        context.hasFlag(u"--tables"_s)
             ? prepareDatabases(work)
             : createMissingDatabases({work.plan, work.profile, work.secrets})
                   .map([](const QStringList &createdNames) {
                       return PreparedDatabases{createdNames, {}};
                   });
     if (!preparedDatabases)
-        return context.stop(ExitFailure, preparedDatabases.error());
+        return context.reportError(ExitFailure, preparedDatabases.error());
     printDatabaseResults(work.plan, *preparedDatabases, context);
     printSqlForAdministrators(work, context);
 }
@@ -81,7 +81,7 @@ void runDatabases(CommandContext &context)
     std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
-    if (context.flag(u"--create"_s))
+    if (context.hasFlag(u"--create"_s))
         return createDatabases(*work, context);
     context.printText(createDatabasesSql(*work->profile, work->plan));
 }

@@ -19,7 +19,7 @@ void drawDiagram(CommandContext &context)
         return;
     const TopologyState state = topologyState(work->plan, validate(work->plan, work->profile));
     const QString name = QFileInfo(file).completeBaseName();
-    const QByteArray svg = context.flag(u"--slide"_s)
+    const QByteArray svg = context.hasFlag(u"--slide"_s)
                                ? topologyFigure(layoutSlide(name, work->plan, work->profile, {}))
                                : topologySvg(layoutTopology(work->plan, work->profile, state),
                                              svgTitle(name, work->plan, work->profile, {}));

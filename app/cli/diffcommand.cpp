@@ -22,18 +22,18 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
             {u"diff"_s, diff.unified}};
 }
 
-/// Prints two diffs for each deployed file: what the deployment changed in the original file, and
-/// what has been edited since. Only the later edits affect the exit code.
+/// Prints two diffs for each deployed file: original against deployed, and deployed against
+/// current. Sets the exit code to ExitNegative if a file has changed since the deployment.
 void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
-                                const DiffPathPrefixes &sideLabels) {
-        const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, sideLabels);
+                                const DiffPathPrefixes &pathPrefixes) {
+        const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, pathPrefixes);
         if (diff.unified.isEmpty())
             return;
         QJsonObject object = toJson(nodeId, file, diff);
-        object.insert(u"from"_s, sideLabels.before);
-        object.insert(u"to"_s, sideLabels.after);
+        object.insert(u"from"_s, pathPrefixes.before);
+        object.insert(u"to"_s, pathPrefixes.after);
         context.jsonItems.append(object);
         if (!context.wantsJson())
             context.printText(diff.unified);
@@ -41,10 +41,10 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
     for (const NodePlan &node : nodes) {
         const Result<QList<WrittenFile>> deployedFiles = writtenFiles(node.home);
         if (!deployedFiles)
-            return context.stop(ExitFailure, deployedFiles.error());
+            return context.reportError(ExitFailure, deployedFiles.error());
         if (deployedFiles->isEmpty())
-            context.message(Text::tr("%1: not deployed to %2")
-                                .arg(node.id, node.home.isEmpty() ? u"-"_s : node.home));
+            context.printMessage(Text::tr("%1: not deployed to %2")
+                                     .arg(node.id, node.home.isEmpty() ? u"-"_s : node.home));
         for (const WrittenFile &file : *deployedFiles) {
             const QByteArray &deployedContent = file.written;
             const auto isBinary = file.stock.contains('\0') || deployedContent.contains('\0');
@@ -57,7 +57,7 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
                 context.exitCode = ExitNegative;
         }
     }
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 QList<NodePlan> selectedNodes(const ClusterWork &work, const QString &selectedNodeId)
@@ -77,9 +77,9 @@ void runDiff(CommandContext &context)
     const QString selectedNodeId = context.text(u"--node"_s);
     if (!selectedNodeId.isEmpty() && work->plan.node(selectedNodeId) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
-        return context.stop(ExitUsage, {text.arg(selectedNodeId), work->planFile});
+        return context.reportError(ExitUsage, {text.arg(selectedNodeId), work->planFile});
     }
-    if (context.flag(u"--sides"_s))
+    if (context.hasFlag(u"--sides"_s))
         return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
     ClusterWork previewInput = *work;
     previewInput.isPreview = true;
@@ -88,7 +88,7 @@ void runDiff(CommandContext &context)
         nodeSources.removeIf([&selectedNodeId](const NodeStart &nodeSource) {
             return nodeSource.node.id != selectedNodeId;
         });
-    const std::optional<PackSurveys> packs = surveyPacks(nodeSources, *work, context);
+    const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
@@ -103,7 +103,7 @@ void runDiff(CommandContext &context)
             context.exitCode = ExitNegative;
         }
         for (const QString &note : node.notes)
-            context.message(node.nodeId + u": "_s + note);
+            context.printMessage(node.nodeId + u": "_s + note);
     };
     const auto createDiffTask = [&printDiffs]() -> NodeTask {
         return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffs>()](
@@ -117,9 +117,9 @@ void runDiff(CommandContext &context)
     };
     if (const Result<> diffResult = forEachNode(previewInput, nodeSources, createDiffTask);
         !diffResult)
-        return context.stop(diffResult.error());
+        return context.reportError(diffResult.error());
     printPackWarnings(*work, *packs, context);
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 } // namespace

@@ -13,9 +13,9 @@ void runExplain(CommandContext &context)
 {
     const QString requestedRuleId = context.text(u"RULE"_s);
     if (!requestedRuleId.isEmpty() && !ruleIds().contains(requestedRuleId))
-        return context.stop(ExitUsage,
-                            {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.")
-                                 .arg(requestedRuleId)});
+        return context.reportError(
+            ExitUsage, {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.")
+                            .arg(requestedRuleId)});
     for (const QString &ruleId :
          requestedRuleId.isEmpty() ? ruleIds() : QStringList{requestedRuleId}) {
         const ProductFact *productFact = documentationForRule(ruleId);
@@ -27,7 +27,7 @@ void runExplain(CommandContext &context)
         else
             context.printText(productFact->title + u"\n\n"_s + productFact->text + u'\n');
     }
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 } // namespace

@@ -11,8 +11,8 @@ namespace {
 
 constexpr qsizetype kHelpWidth = 80;
 
-/// Wraps `text` at kHelpWidth. The text starts at `indentWidth`, and later lines are indented to
-/// match.
+/// Word-wraps `text` to the width of the help output. Every line except the first is indented by
+/// `indentWidth` spaces; the caller indents the first line.
 QString wrapText(const QString &text, qsizetype indentWidth)
 {
     QString lines;

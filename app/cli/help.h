@@ -10,11 +10,11 @@ struct HelpRow {
     QString text;
 };
 
-/// Returns the command lines that set up a new cluster, in order.
+/// Returns the example commands for setting up a new cluster, in the order in which to run them.
 QList<HelpRow> gettingStartedRows();
 QList<HelpRow> environmentVariableRows();
 QList<HelpRow> exitCodeRows();
-/// Returns the row of an option, such as "--out DIR", with its default value if it has one.
+/// Returns the help entry for an option: its syntax, such as "--out DIR", and its description.
 HelpRow optionRow(const CommandOption &option);
 
 /// Returns the text that `das-setup --help` prints.
@@ -23,10 +23,10 @@ QString programHelp(const QList<Command> &commands);
 /// Returns the text that `das-setup VERB --help` prints.
 QString verbHelp(const Command &command);
 
-/// Returns the synopsis after the command's name, with a leading space: " PLAN [--json]".
+/// Returns the arguments part of a usage line, such as " PLAN [--json]". It starts with a space.
 QString usageArguments(const Command &command);
 
-/// Returns the synopsis of a verb, such as "das-setup diff PLAN [--node ID] [--json]".
+/// Returns the usage line of a subcommand, such as "das-setup diff PLAN [--node ID] [--json]".
 QString verbSynopsis(const Command &command);
 
 } // namespace das

@@ -22,7 +22,7 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
         if (issue.severity == Severity::Error)
             context.exitCode = ExitNegative;
         if (!context.wantsJson()) {
-            context.message(formatIssue(issue));
+            context.printMessage(formatIssue(issue));
             continue;
         }
         QJsonObject object = issueToJson(issue);
@@ -30,22 +30,21 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
         object.insert(u"line"_s, issue.place.line);
         context.jsonItems.append(object);
     }
-    context.finishItemList();
+    context.printJsonItems();
 }
 
-/// Asks the user for what the SSH import needs to continue: trust in new host keys, permission to
-/// sign in to more hosts, or a sudo password. Returns false if the user declines or cannot be
-/// asked.
+/// Asks the user the question that has paused the import over SSH, such as whether to trust a new
+/// host key. Returns false if the user declines or there is no terminal.
 bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &context)
 {
     const auto count = static_cast<int>(remoteImport.subjects().size());
     const auto askForConfirmation = [&](const QString &linePrefix, const QString &confirmingFlag,
                                         const QString &question) {
         for (const QString &hostDescription : remoteImport.subjects())
-            context.message(linePrefix.leftJustified(12) + hostDescription);
-        const bool isConfirmed = context.flag(confirmingFlag) || context.askYesNo(question);
+            context.printMessage(linePrefix.leftJustified(12) + hostDescription);
+        const bool isConfirmed = context.hasFlag(confirmingFlag) || context.askYesNo(question);
         if (!isConfirmed && !context.isAtTerminal())
-            context.message(
+            context.printMessage(
                 Text::tr("Skipped; %1 answers the question: %2").arg(confirmingFlag, question));
         return isConfirmed;
     };
@@ -66,8 +65,8 @@ bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &c
     const QString password = promptForPassword(question, context).value_or(QString());
     remoteImport.setSudoPassword(password);
     if (password.isEmpty())
-        context.message(Text::tr("Skipped: %1 needs a password for sudo, or another SSH user")
-                            .arg(remoteImport.subjects().value(0)));
+        context.printMessage(Text::tr("Skipped: %1 needs a password for sudo, or another SSH user")
+                                 .arg(remoteImport.subjects().value(0)));
     return !password.isEmpty();
 }
 
@@ -85,23 +84,24 @@ std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const
     const Result<ImportedCluster> importedCluster = runResult.and_then(
         [&] { return remoteImport.import(folder, context.text(u"--product"_s), paths); });
     if (!importedCluster)
-        context.stop(ExitFailure, importedCluster.error());
+        context.reportError(ExitFailure, importedCluster.error());
     return importedCluster ? std::optional(*importedCluster) : std::nullopt;
 }
 
-std::optional<ImportedCluster> importPaths(const QStringList &paths, CommandContext &context)
+std::optional<ImportedCluster> importFromPaths(const QStringList &paths, CommandContext &context)
 {
     const auto opened = openHomes(paths, context.text(u"--product"_s));
     if (!opened) {
-        context.stop(opened.error().isUnsupported ? ExitUsage : ExitFailure, opened.error().error);
+        context.reportError(opened.error().isUnsupported ? ExitUsage : ExitFailure,
+                            opened.error().error);
         if (!opened.error().candidates.isEmpty())
-            context.message(Text::tr("Choose the product: --product %1")
-                                .arg(opened.error().candidates.join(u" | "_s)));
+            context.printMessage(Text::tr("Choose the product: --product %1")
+                                     .arg(opened.error().candidates.join(u" | "_s)));
         return std::nullopt;
     }
     const Result<ImportedCluster> imported = importHomes(*opened);
     if (!imported)
-        context.stop(ExitFailure, imported.error());
+        context.reportError(ExitFailure, imported.error());
     return imported ? std::optional(*imported) : std::nullopt;
 }
 
@@ -109,25 +109,25 @@ void runImport(CommandContext &context)
 {
     QStringList addresses;
     QStringList paths;
-    for (const QString &linePrefix : context.list(u"HOME"_s))
-        (isSshAddress(linePrefix) && !QFileInfo::exists(linePrefix) ? addresses : paths)
-            .append(linePrefix);
-    const QString file = context.text(u"--out"_s);
+    for (const QString &location : context.optionValues(u"HOME"_s))
+        (isSshAddress(location) && !QFileInfo::exists(location) ? addresses : paths)
+            .append(location);
+    const QString planPath = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
-    // Delete the temporary copies of the nodes' configuration files only if --out is given.
-    // Otherwise the plan is printed to standard output and still refers to those copies.
-    const auto removeSnapshots =
-        qScopeGuard([&] { return file.isEmpty() || QDir(folder).removeRecursively(); });
+    // An import over SSH downloads the nodes' configuration files to `folder`. Without --out, the
+    // printed plan refers to that folder, so delete the folder only if --out is given.
+    const auto downloadFolderCleanup =
+        qScopeGuard([&] { return planPath.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =
-        addresses.isEmpty() ? importPaths(paths, context)
+        addresses.isEmpty() ? importFromPaths(paths, context)
                             : importOverSsh(addresses, paths, folder, context);
     if (!imported)
         return;
-    if (!file.isEmpty()) {
-        const Result<ClusterPlan> plan = withSnapshotsBeside(file, imported->plan);
+    if (!planPath.isEmpty()) {
+        const Result<ClusterPlan> plan = withSnapshotsBeside(planPath, imported->plan);
         if (!plan)
-            return context.stop(ExitFailure, plan.error());
-        if (!context.write(file, planToJson(*plan)))
+            return context.reportError(ExitFailure, plan.error());
+        if (!context.write(planPath, planToJson(*plan)))
             return;
     } else if (!context.wantsJson()) {
         context.printJson(planToJson(imported->plan));

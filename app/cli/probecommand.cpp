@@ -46,8 +46,8 @@ QStringList probeNames()
     return names;
 }
 
-/// Parses the comma-separated test names of --only, and fails if a name is unknown. "mysql" is
-/// accepted as the former name of the database test.
+/// Splits the value of --only into names of connection tests. Fails if a name is unknown. "mysql"
+/// is accepted as an alias for the database test.
 Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
 {
     const QStringList validProbeNames = probeNames();
@@ -104,21 +104,22 @@ void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds time
             context.printListItem(formatProbeReport(report), probeReportToJson(report));
         }
     }
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 void runProbe(CommandContext &context)
 {
-    const Result<QStringList> only = parseProbeNames(context.text(u"--only"_s));
-    if (!only)
-        return context.stop(ExitUsage, only.error());
+    const Result<QStringList> probesToRun = parseProbeNames(context.text(u"--only"_s));
+    if (!probesToRun)
+        return context.reportError(ExitUsage, probesToRun.error());
     const Result<std::chrono::milliseconds> timeout = parseTimeout(context.text(u"--timeout"_s));
     if (!timeout)
-        return context.stop(ExitUsage, timeout.error());
+        return context.reportError(ExitUsage, timeout.error());
     std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
-    if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *only), context))
+    if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *probesToRun), context))
         return;
-    runProbeTasks(probeTasks({work->plan, work->profile, work->secrets}, *only), *timeout, context);
+    runProbeTasks(probeTasks({work->plan, work->profile, work->secrets}, *probesToRun), *timeout,
+                  context);
 }
 
 } // namespace

@@ -13,12 +13,12 @@ void runProducts(CommandContext &context)
 {
     const Result<QList<ProductProfile>> profiles = loadProfiles();
     if (!profiles)
-        return context.stop(context.flag(u"--check"_s) ? ExitNegative : ExitFailure,
-                            profiles.error());
+        return context.reportError(context.hasFlag(u"--check"_s) ? ExitNegative : ExitFailure,
+                                   profiles.error());
     for (const ProductProfile &profile : *profiles)
         context.printListItem(profile.id + u'\t' + profile.title,
                               {{u"id"_s, profile.id}, {u"title"_s, profile.title}});
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 } // namespace

@@ -40,13 +40,13 @@ void listSets(const QStringList &homes, CommandContext &context)
     for (const QString &home : homes) {
         const Result<QList<BackupSet>> sets = listBackups(home);
         if (!sets)
-            return context.stop(ExitFailure, sets.error());
+            return context.reportError(ExitFailure, sets.error());
         for (const BackupSet &set : *sets)
             context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(set.files.size()))
                                       .arg(stateName(set.state), set.folder()),
                                   objectOf(set));
     }
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 /// What restoring would do to each file that was edited, as a diff.
@@ -55,53 +55,53 @@ void refuse(const QList<EditedFile> &edited, CommandContext &context)
     for (const EditedFile &file : edited) {
         const FileChange change{file.path, file.current, file.saved, 0644, false, false, {}};
         context.printText(diffOf(file.home, change, Passwords::Masked).unified);
-        context.message(file.home + u'/' + file.path + u": "_s +
-                        Text::tr("was edited after the last deployment"));
+        context.printMessage(file.home + u'/' + file.path + u": "_s +
+                             Text::tr("was edited after the last deployment"));
     }
-    context.stop(ExitNegative,
-                 {Text::tr("nothing was changed; --force restores the files and keeps a "
-                           "backup of the edited ones")});
+    context.reportError(ExitNegative,
+                        {Text::tr("nothing was changed; --force restores the files and keeps a "
+                                  "backup of the edited ones")});
 }
 
 void removeRestored(const QStringList &homes, CommandContext &context)
 {
     const Result<QStringList> removed = removeRestoredBackups(homes);
     if (!removed)
-        return context.stop(ExitFailure, removed.error());
+        return context.reportError(ExitFailure, removed.error());
     for (const QString &folder : *removed)
         context.print(folder);
 }
 
 void runRestore(CommandContext &context)
 {
-    const QStringList homes = context.list(u"HOME"_s);
+    const QStringList homes = context.optionValues(u"HOME"_s);
     for (const QString &home : homes) {
         if (!QFileInfo(home).isDir())
-            return context.stop(
+            return context.reportError(
                 ExitUsage,
                 {Text::tr("is not a folder; choose the installation folder of a node"), home});
     }
-    if (context.flag(u"--list"_s))
+    if (context.hasFlag(u"--list"_s))
         return listSets(homes, context);
-    if (context.flag(u"--remove-restored"_s))
+    if (context.hasFlag(u"--remove-restored"_s))
         return removeRestored(homes, context);
     const Result<RestoreOutcome> outcome = restoreHomes(
-        homes, context.flag(u"--force"_s) ? EditedFiles::Replace : EditedFiles::Refuse);
+        homes, context.hasFlag(u"--force"_s) ? EditedFiles::Replace : EditedFiles::Refuse);
     if (!outcome)
-        return context.stop(ExitFailure, outcome.error());
+        return context.reportError(ExitFailure, outcome.error());
     if (!outcome->edited.isEmpty())
         return refuse(outcome->edited, context);
     for (const RestoredHome &home : outcome->homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
         if (home.files.isEmpty())
-            context.message(Text::tr("%1: only its symbolic link changed").arg(home.home));
+            context.printMessage(Text::tr("%1: only its symbolic link changed").arg(home.home));
         if (home.wasInterrupted)
-            context.message(
+            context.printMessage(
                 Text::tr("%1: restored after an interrupted deployment").arg(home.home));
     }
     if (outcome->homes.isEmpty())
-        context.message(Text::tr("Nothing to restore"));
+        context.printMessage(Text::tr("Nothing to restore"));
 }
 
 } // namespace

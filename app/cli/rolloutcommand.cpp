@@ -63,11 +63,11 @@ ProgressCallback progressPrinter(const Interruption &interruption, const Command
             const QString line = lineOf(node);
             const bool isTelling = node.step != RolloutStep::Waiting || !node.due.isEmpty();
             if (isTelling && told.value(node.node) != line)
-                context.message(line);
+                context.printMessage(line);
             told.insert(node.node, line);
         }
         if (interruption.isRequested() && !std::exchange(isStopping, true))
-            context.message(
+            context.printMessage(
                 Text::tr("Stopping after the current step. Running servers keep running"));
         return !isStopping;
     };
@@ -93,9 +93,9 @@ bool areKeysAccepted(const QList<NodeProgress> &nodes, const CommandContext &con
         if (node.newKey.isEmpty())
             continue;
         ++count;
-        context.message(u"new key     %1  %2"_s.arg(node.node, node.newKey));
+        context.printMessage(u"new key     %1  %2"_s.arg(node.node, node.newKey));
     }
-    return context.flag(u"--new-keys"_s) ||
+    return context.hasFlag(u"--new-keys"_s) ||
            context.askYesNo(Text::tr("%n unknown host keys. Trust them?", nullptr, count));
 }
 
@@ -104,7 +104,7 @@ bool mayLeave(const RolloutEnd &end, const CommandContext &context)
 {
     for (const NodeProgress &node : end.nodes) {
         if (!node.due.isEmpty())
-            context.message(lineOf(node));
+            context.printMessage(lineOf(node));
     }
     return context.askYesNo(
         Text::tr("%n nodes are not in the plan. Stop their servers and restore the original files?",
@@ -113,11 +113,11 @@ bool mayLeave(const RolloutEnd &end, const CommandContext &context)
 
 RolloutKind kindOf(const CommandContext &context)
 {
-    if (context.flag(u"--check"_s))
+    if (context.hasFlag(u"--check"_s))
         return RolloutKind::Look;
-    if (context.flag(u"--dry-run"_s))
+    if (context.hasFlag(u"--dry-run"_s))
         return RolloutKind::DryRun;
-    return context.flag(u"--back"_s) ? RolloutKind::PutBack : RolloutKind::Rollout;
+    return context.hasFlag(u"--back"_s) ? RolloutKind::PutBack : RolloutKind::Rollout;
 }
 
 /// Runs it, and again once somebody has agreed to what it stopped for. std::nullopt: nobody did.
@@ -127,7 +127,7 @@ std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd
     Result<RolloutEnd> end = run();
     while (end && std::ranges::any_of(end->nodes, isNewHost)) { // a slow one may show up later
         if (!areKeysAccepted(end->nodes, context)) {
-            context.stop(
+            context.reportError(
                 ExitNegative,
                 {Text::tr("nothing was changed; use --new-keys to trust unknown host keys")});
             return std::nullopt;
@@ -139,7 +139,8 @@ std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd
     if (end && !end->other.isEmpty()) {
         if (!context.askYesNo(Text::tr("Another deployment has not finished (%1). Continue anyway?")
                                   .arg(end->other))) {
-            context.stop(ExitUsage, {Text::tr("nothing was changed; --yes answers the question")});
+            context.reportError(ExitUsage,
+                                {Text::tr("nothing was changed; --yes answers the question")});
             return std::nullopt;
         }
         access.takesOver = true;
@@ -148,7 +149,7 @@ std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd
     if (!end || end->leaving == 0)
         return end;
     if (!mayLeave(*end, context)) {
-        context.stop(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+        context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
         return std::nullopt;
     }
     access.pause = RolloutPause::None;
@@ -175,24 +176,25 @@ void runRollout(CommandContext &context)
     if (!work)
         return;
     if (const Result<> fits = checkRollout(work->plan); !fits)
-        return context.stop(ExitUsage, fits.error());
+        return context.reportError(ExitUsage, fits.error());
     if (const Result<QString> ansible = findAnsible(); !ansible)
-        return context.stop(ExitUsage, ansible.error());
+        return context.reportError(ExitUsage, ansible.error());
     if (!work->source.isEmpty() && !openProductPack(*work, work->source, context))
         return;
-    if (context.flag(u"--back"_s) && context.flag(u"--dry-run"_s))
-        return context.stop(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
+    if (context.hasFlag(u"--back"_s) && context.hasFlag(u"--dry-run"_s))
+        return context.reportError(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
     const RolloutKind kind = kindOf(context);
     const bool needsSecrets = kind == RolloutKind::Rollout || kind == RolloutKind::DryRun;
     if (needsSecrets && !loadPlanSecrets(*work, false, context))
         return;
-    if (kind == RolloutKind::PutBack && !context.flag(u"--yes"_s) &&
+    if (kind == RolloutKind::PutBack && !context.hasFlag(u"--yes"_s) &&
         !context.askYesNo(
             Text::tr("Restore the files as they were before the last deployment? Servers "
                      "that it started stop; all others restart.")))
-        return context.stop(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+        return context.reportError(ExitUsage,
+                                   {Text::tr("nothing was changed; use --yes to confirm")});
     RolloutAccess access = accessOf(context);
-    if (context.flag(u"--yes"_s)) {
+    if (context.hasFlag(u"--yes"_s)) {
         access.pause = RolloutPause::None;
         access.takesOver = true;
     }
@@ -200,20 +202,20 @@ void runRollout(CommandContext &context)
     const ProgressCallback tell = progressPrinter(interruption, context);
     const auto run = [&] {
         return rollout(*work, kind, access, tell,
-                       context.flag(u"--no-databases"_s) ? RolloutPreparation()
-                                                         : databasePreparation(*work));
+                       context.hasFlag(u"--no-databases"_s) ? RolloutPreparation()
+                                                            : databasePreparation(*work));
     };
     const std::optional<Result<RolloutEnd>> asked = runAsked(run, access, context);
     if (!asked)
         return;
     const Result<RolloutEnd> &end = *asked;
     if (!end)
-        return context.stop(end.error());
+        return context.reportError(end.error());
     printNodes(end->nodes, kind, context);
     if (!end->warning.isEmpty())
-        context.message(end->warning);
+        context.printMessage(end->warning);
     if (std::ranges::any_of(end->nodes, staysOut))
-        context.message(Text::tr(
+        context.printMessage(Text::tr(
             "To start the stopped nodes again, run `das-setup rollout` with the previous plan"));
     if (!end->isDone)
         context.exitCode = ExitNegative;

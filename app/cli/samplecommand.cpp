@@ -13,13 +13,13 @@ namespace das {
 
 namespace {
 
-/// Writes the sample plan and a small sample pack to `folder`, so that the user can try every verb
-/// without downloading the product.
+/// Writes a sample plan and a small imitation of the product zip to `folder`, so that the user can
+/// try das-setup without downloading the product.
 void writeSample(ClusterPlan plan, const QString &folder, CommandContext &context)
 {
     const Result<QString> zipPath = writeSamplePack(folder);
     if (!zipPath)
-        return context.stop(ExitFailure, zipPath.error());
+        return context.reportError(ExitFailure, zipPath.error());
     plan.source = QFileInfo(*zipPath).fileName();
     const QString planPath = folder + u"/sample.dasplan"_s;
     if (context.write(planPath, planToJson(plan)))
@@ -31,14 +31,14 @@ void runSample(CommandContext &context)
     const QString productId = context.text(u"--product"_s);
     const ProductProfile *profile = profileById(productId);
     if (profile == nullptr)
-        return context.stop(
+        return context.reportError(
             ExitUsage, {Text::tr("--product: \"%1\" is not supported; see `das-setup products`")
                             .arg(productId)});
     const QString name = context.text(u"--pattern"_s);
     const std::optional<Pattern> pattern =
         name.isEmpty() ? profile->patterns.first() : patternNamed(name);
     if (!pattern)
-        return context.stop(
+        return context.reportError(
             ExitUsage,
             {Text::tr(
                  "--pattern: unknown pattern \"%1\"; use fully-distributed, minimum-ha or custom")
@@ -47,17 +47,17 @@ void runSample(CommandContext &context)
         QStringList names;
         for (const Pattern supportedPattern : profile->patterns)
             names.append(patternName(supportedPattern));
-        context.stop(ExitUsage, {Text::tr("--pattern: %1 does not support %2; use %3")
-                                     .arg(profile->title, name, names.join(u", "_s))});
+        context.reportError(ExitUsage, {Text::tr("--pattern: %1 does not support %2; use %3")
+                                            .arg(profile->title, name, names.join(u", "_s))});
         return;
     }
     const ClusterPlan plan = samplePlan(*pattern, productId);
     if (context.text(u"--out"_s).isEmpty())
         return context.printJson(planToJson(plan));
     if (productId != kSamplePackProductId)
-        return context.stop(ExitUsage,
-                            {Text::tr("--out: the sample pack is always %1; remove --product")
-                                 .arg(kSamplePackProductId)});
+        return context.reportError(
+            ExitUsage, {Text::tr("--out: the sample pack is always %1; remove --product")
+                            .arg(kSamplePackProductId)});
     writeSample(plan, context.text(u"--out"_s), context);
 }
 

@@ -49,8 +49,8 @@ private:
     bool m_isTerminal = false;
 };
 
-/// Returns whether `key` is a password name from plan/secrets.h, or has the form
-/// "connections.NAME.password" or "databases.PURPOSE.password".
+/// Returns whether `key` is a valid name for a password in the secrets file, such as "svn.password"
+/// or "connections.NAME.password".
 bool isPasswordName(const QString &key)
 {
     const bool hasPasswordKeyPrefix =
@@ -74,23 +74,23 @@ Result<> readSecretsFile(const QString &path, Secrets &secrets)
         return tl::unexpected(secretsJson.error());
     if (secretsJson->kind != JsonNode::Kind::Object)
         return fail(Text::tr("must be a JSON object: {...}"), path, secretsJson->line);
-    for (const JsonMember &passwordMember : secretsJson->members) {
-        if (!isPasswordName(passwordMember.key))
+    for (const JsonMember &passwordEntry : secretsJson->members) {
+        if (!isPasswordName(passwordEntry.key))
             return fail(
                 Text::tr("unknown key; use %1 and %2").arg(kDatabasePasswordName, kSvnPasswordName),
-                path, passwordMember.line);
-        if (passwordMember.value.kind != JsonNode::Kind::Text)
-            return fail(Text::tr("%1: must be text in quotes").arg(passwordMember.key), path,
-                        passwordMember.line);
-        if (secrets.contains(passwordMember.key))
-            return fail(Text::tr("%1: duplicate key").arg(passwordMember.key), path,
-                        passwordMember.line);
-        secrets.insert(passwordMember.key, passwordMember.value.text);
+                path, passwordEntry.line);
+        if (passwordEntry.value.kind != JsonNode::Kind::Text)
+            return fail(Text::tr("%1: must be text in quotes").arg(passwordEntry.key), path,
+                        passwordEntry.line);
+        if (secrets.contains(passwordEntry.key))
+            return fail(Text::tr("%1: duplicate key").arg(passwordEntry.key), path,
+                        passwordEntry.line);
+        secrets.insert(passwordEntry.key, passwordEntry.value.text);
     }
     return {};
 }
 
-/// Looks up in the keyring each password in `names` that `secrets` does not contain yet. All
+/// Reads the passwords that are still missing from the keyring and adds them to `secrets`. All
 /// requests are sent together, so that a locked keyring prompts the user only once.
 void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
                      const CommandContext &context, Secrets &secrets)
@@ -111,7 +111,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
     }
     QTimer::singleShot(1s, &loop, [&context] {
         if (context.isAtTerminal())
-            context.message(Text::tr("Waiting for the keyring. You may have to unlock it."));
+            context.printMessage(Text::tr("Waiting for the keyring. You may have to unlock it."));
     });
     if (pendingReplyCount > 0)
         loop.exec();
@@ -133,8 +133,8 @@ std::optional<QString> promptForPassword(const QString &name, const CommandConte
 
 namespace {
 
-/// Returns whether to prompt for the optional password `name`. There is no prompt for the password
-/// of an individual Oracle schema, because the schemas usually all use the connection's password.
+/// Returns whether to prompt the user for an optional password. Returns false for the password of
+/// an Oracle schema, because a schema usually shares the password of its database connection.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
@@ -203,7 +203,7 @@ bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandCon
     if (secrets)
         work.secrets = *secrets;
     else
-        context.stop(ExitUsage, secrets.error());
+        context.reportError(ExitUsage, secrets.error());
     return secrets.has_value();
 }
 

@@ -85,9 +85,9 @@ void report(const QList<NodeVerdict> &verdicts, CommandContext &context)
         if (context.wantsJson())
             continue;
         for (const Issue &issue : verdict.issues)
-            context.message(lineOf(issue, verdict.node));
+            context.printMessage(lineOf(issue, verdict.node));
     }
-    context.finishItemList();
+    context.printJsonItems();
 }
 
 void runVerify(CommandContext &context)
@@ -96,10 +96,10 @@ void runVerify(CommandContext &context)
     if (!work)
         return;
     if (work->plan.nodes.isEmpty())
-        return context.stop(ExitUsage, {Text::tr("the plan has no nodes"), work->planFile});
-    const Result<FilesByNode> given = givenLogs(context.list(u"--logs"_s), *work);
+        return context.reportError(ExitUsage, {Text::tr("the plan has no nodes"), work->planFile});
+    const Result<FilesByNode> given = givenLogs(context.optionValues(u"--logs"_s), *work);
     if (!given)
-        return context.stop(ExitUsage, given.error());
+        return context.reportError(ExitUsage, given.error());
 
     QList<Result<LogFacts>> nodes;
     for (const NodePlan &node : work->plan.nodes)

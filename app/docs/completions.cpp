@@ -9,7 +9,7 @@ namespace {
 
 using Kind = Completion::Kind;
 
-/// Returns the first sentence of a help text. Shells show it beside the word that they offer.
+/// Returns the first sentence of a help text, as a short description for tab completion.
 QString firstSentence(const QString &help)
 {
     const QString sentence = help.section(u". "_s, 0, 0);
@@ -25,7 +25,7 @@ QString quotedWords(QStringList words)
 
 /// Returns the shell code that completes an option's value, such as "_das_setup_files dasplan", or
 /// an empty string if there is nothing to offer. The same code works in bash, zsh and fish.
-QString completionCall(const Program &program, const Completion &completion)
+QString valueCompletionCode(const Program &program, const Completion &completion)
 {
     const QString prefix = shellFunctionPrefix(program);
     switch (completion.kind) {
@@ -49,9 +49,8 @@ QString completionCall(const Program &program, const Completion &completion)
     return {};
 }
 
-/// Returns the `case` branches of the bash completion script for one command, such as
-/// "bundle:--out) CODE ;;", where CODE offers the option's values. `verb` is the shell pattern
-/// before the colon.
+/// Returns the bash `case` branches that complete the options of one subcommand. For example, the
+/// branch "bundle:--out) ... ;;" completes the value in `das-setup bundle --out`.
 QString bashCaseBranches(const Program &program, const QString &verb, const Command &command,
                          const QList<InfoOption> &infoOptions)
 {
@@ -63,13 +62,14 @@ QString bashCaseBranches(const Program &program, const QString &verb, const Comm
         if (!option.isPositional())
             names.append(name);
         if (option.kind != OptionKind::Flag)
-            branches += branchFormat.arg(verb, name, completionCall(program, option.completion));
+            branches +=
+                branchFormat.arg(verb, name, valueCompletionCode(program, option.completion));
     }
     for (const InfoOption &option : infoOptions)
         names.append(option.name);
-    const QString offerOptionNamesCall =
+    const QString optionNameCompletionCode =
         shellFunctionPrefix(program) + u"_words "_s + quotedWords(names);
-    return branches + branchFormat.arg(verb, u"options"_s, offerOptionNamesCall);
+    return branches + branchFormat.arg(verb, u"options"_s, optionNameCompletionCode);
 }
 
 QString zshDescription(const QString &help)
@@ -83,8 +83,8 @@ QString zshDescription(const QString &help)
 /// Returns the specification of an option for zsh's _arguments; see zshcompsys(1).
 QString zshOptionSpec(const Program &program, const CommandOption &option)
 {
-    // zsh runs completion code that is enclosed in braces as it is, without inserting arguments.
-    const QString completionCode = completionCall(program, option.completion);
+    // The braces make zsh run the completion code unchanged, without adding its own arguments.
+    const QString completionCode = valueCompletionCode(program, option.completion);
     const QString action = completionCode.isEmpty() ? QString() : u'{' + completionCode + u'}';
     if (option.isPositional()) {
         const QString count = option.kind == OptionKind::List ? u"*"_s : QString();
@@ -98,7 +98,7 @@ QString zshOptionSpec(const Program &program, const CommandOption &option)
     return specificationFormat.arg(option.name, description, option.value, action);
 }
 
-/// Returns the arguments of zsh's _arguments for one command, each on a continuation line.
+/// Returns the option specifications of `command` for zsh's _arguments function, one per line.
 QString zshArguments(const Program &program, const Command &command,
                      const QList<InfoOption> &infoOptions)
 {
@@ -117,8 +117,8 @@ QString zshArguments(const Program &program, const Command &command,
     return arguments;
 }
 
-/// Returns the fish shell's `completeCommandPrefix` commands for the options of `command`, one per
-/// line. Each line starts with `linePrefix`.
+/// Returns one fish `complete` command for each option of `command`. Each of these lines starts
+/// with `linePrefix`.
 QString fishCommandRules(const Program &program, const QString &linePrefix, const Command &command,
                          const QList<InfoOption> &infoOptions)
 {
@@ -136,7 +136,7 @@ QString fishCommandRules(const Program &program, const QString &linePrefix, cons
             rules += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
             rules += u" -d "_s + shellQuoted(firstSentence(option.help));
         }
-        if (const QString completionCode = completionCall(program, option.completion);
+        if (const QString completionCode = valueCompletionCode(program, option.completion);
             !completionCode.isEmpty())
             rules += u" -k -a "_s + shellQuoted(u'(' + completionCode + u')');
         rules += u'\n';
@@ -154,7 +154,7 @@ QString bashRules(const Program &program)
     QStringList names;
     for (const Command &verb : program.verbs) {
         names.append(verb.name);
-        branches += bashCaseBranches(program, verb.name, verb, program.verbInfoOptions);
+        branches += bashCaseBranches(program, verb.name, verb, program.subcommandInfoOptions);
     }
     return u"    :argument) %1_words %2 ;;\n"_s.arg(shellFunctionPrefix(program),
                                                     quotedWords(names)) +
@@ -171,7 +171,7 @@ QString zshRules(const Program &program)
     for (const Command &verb : program.verbs) {
         verbs += u"    "_s + shellQuoted(verb.name + u':' + verb.description) + u'\n';
         branches += u"arguments:%1) _arguments%2 ;;\n"_s.arg(
-            verb.name, zshArguments(program, verb, program.verbInfoOptions));
+            verb.name, zshArguments(program, verb, program.subcommandInfoOptions));
     }
     return uR"(local curcontext=$curcontext state line
 local -a verbs=(
@@ -186,21 +186,20 @@ verb:*) _describe verb verbs ;;
 
 QString fishRules(const Program &program)
 {
-    const QString completeCommandPrefix = u"complete -c "_s + program.command.name;
+    const QString fishCommandPrefix = u"complete -c "_s + program.command.name;
     if (program.verbs.isEmpty())
-        return fishCommandRules(program, completeCommandPrefix, program.command,
-                                program.infoOptions);
-    const auto linePrefixForVerb = [&](const QString &verb) {
-        return completeCommandPrefix +
+        return fishCommandRules(program, fishCommandPrefix, program.command, program.infoOptions);
+    const auto linePrefixForSubcommand = [&](const QString &verb) {
+        return fishCommandPrefix +
                u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), verb);
     };
-    QString rules =
-        fishCommandRules(program, linePrefixForVerb({}), program.command, program.infoOptions);
+    QString rules = fishCommandRules(program, linePrefixForSubcommand({}), program.command,
+                                     program.infoOptions);
     for (const Command &verb : program.verbs) {
-        rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForVerb({}), verb.name,
+        rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForSubcommand({}), verb.name,
                                              shellQuoted(verb.description));
-        rules +=
-            fishCommandRules(program, linePrefixForVerb(verb.name), verb, program.verbInfoOptions);
+        rules += fishCommandRules(program, linePrefixForSubcommand(verb.name), verb,
+                                  program.subcommandInfoOptions);
     }
     return rules;
 }

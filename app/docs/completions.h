@@ -4,8 +4,8 @@
 
 namespace das {
 
-// Each function returns the code that replaces @RULES@ in the completion template of its shell.
-// The code calls the shell functions that the template defines.
+// Each function returns the generated part of one shell's completion script. The result replaces
+// the placeholder @RULES@ in the script's template.
 
 QString bashRules(const Program &program);
 QString zshRules(const Program &program);

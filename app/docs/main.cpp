@@ -35,7 +35,7 @@ Program commandLineProgram()
     return {.command = command,
             .infoOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
             .verbs = commands(),
-            .verbInfoOptions = {kHelpOption}};
+            .subcommandInfoOptions = {kHelpOption}};
 }
 
 Program wizardProgram()
@@ -51,7 +51,7 @@ TemplatedDocument commandLineManPage(const Program &program)
     return {u"das-setup.1"_s,
             u"das-setup.1.in"_s,
             {{u"OPTIONS"_s, manOptions(program)},
-             {u"VERBS"_s, manVerbs(program)},
+             {u"VERBS"_s, manSubcommands(program)},
              {u"ENVIRONMENT"_s, manList(environmentVariableRows())},
              {u"EXIT_CODES"_s, manList(exitCodeRows())},
              {u"FIRST_STEPS"_s, manList(gettingStartedRows())}}};
@@ -72,7 +72,7 @@ TemplatedDocument wizardManPage(const Program &program)
 
 /// Returns the completion scripts of `program` for bash, zsh and fish. Each script has the file
 /// name under which its shell looks for it.
-QList<TemplatedDocument> completions(const Program &program)
+QList<TemplatedDocument> completionScripts(const Program &program)
 {
     const QString name = program.command.name;
     const auto textByPlaceholder = [&](const QString &rules) {
@@ -110,7 +110,7 @@ Result<> writeDocuments(const QStringList &arguments)
     const Program wizard = wizardProgram();
     const QList<TemplatedDocument> manPages{commandLineManPage(cliProgram), wizardManPage(wizard)};
     for (const TemplatedDocument &document :
-         manPages + completions(cliProgram) + completions(wizard)) {
+         manPages + completionScripts(cliProgram) + completionScripts(wizard)) {
         if (Result<> written = writeDocument(document, arguments[1], arguments[2]); !written)
             return written;
     }

@@ -46,7 +46,7 @@ QString manOptions(const Program &program)
     return manList(rows);
 }
 
-QString manVerbs(const Program &program)
+QString manSubcommands(const Program &program)
 {
     QString lines;
     for (const Command &verb : program.verbs) {
@@ -71,8 +71,8 @@ QString manList(const QList<HelpRow> &rows)
 QString manExamples(const QStringList &commandLines)
 {
     QString lines = u".EX\n"_s;
-    for (const QString &call : commandLines)
-        lines += roffLine(call);
+    for (const QString &commandLine : commandLines)
+        lines += roffLine(commandLine);
     return lines + u".EE\n"_s;
 }
 

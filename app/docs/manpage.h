@@ -12,7 +12,7 @@ QString manSynopsis(const Program &program);
 /// Returns the list of the program's global options, which do not belong to a subcommand.
 QString manOptions(const Program &program);
 /// Returns a subsection for each subcommand, with its usage, description, options and examples.
-QString manVerbs(const Program &program);
+QString manSubcommands(const Program &program);
 /// Returns a list with the name of each row in bold and its text indented below it.
 QString manList(const QList<HelpRow> &rows);
 /// Returns example command lines as a block in a fixed-width font.

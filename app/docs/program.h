@@ -18,7 +18,8 @@ struct Program {
     Command command;
     QList<InfoOption> infoOptions;
     QList<Command> verbs = {};
-    QList<InfoOption> verbInfoOptions = {}; ///< Options of every verb, such as --help.
+    QList<InfoOption> subcommandInfoOptions =
+        {}; ///< Options that every subcommand has, such as --help.
 };
 
 } // namespace das
