@@ -21,10 +21,10 @@ struct ScriptRun {
     QString output;
 };
 
-/// A small installation folder and an unpacked node bundle for testing the bundle's scripts.
+/// A fixture for testing the shell scripts that install a node's configuration. It provides a small
+/// installation folder and an unpacked node bundle (the scripts and the files that they install).
 ///
-/// The paths contain quotes, spaces and dollar signs to expose quoting errors. The bundle edits a
-/// configuration file and a launcher, and adds a jar.
+/// The paths contain quotes, spaces and dollar signs to expose quoting errors.
 struct BundleScriptFixture {
     static constexpr unsigned kOwnerUid = 1234;
 
@@ -50,7 +50,8 @@ struct BundleScriptFixture {
         unpack();
     }
 
-    /// Changes the owner of the installation folder and all its contents. Aborts without root.
+    /// Changes the owner of the installation folder recursively. Aborts unless the test runs as
+    /// root.
     void setOwner(unsigned owner) const
     {
         const QString user = QString::number(owner);
@@ -67,7 +68,7 @@ struct BundleScriptFixture {
             qFatal("cannot write %s", qPrintable(path));
     }
 
-    /// Replaces the unpacked bundle with a new bundle built from `changes`.
+    /// Deletes the bundle folder and generates its files again from the member `changes`.
     void unpack() const
     {
         QDir(bundle).removeRecursively();
@@ -76,16 +77,17 @@ struct BundleScriptFixture {
             createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
     }
 
-    /// Runs the bundle's `script` with the command `shell`. A non-empty `path` replaces PATH.
-    /// `prepare` is called in the child process before the shell starts.
+    /// Runs one of the bundle's scripts in `shell`. If `path` is not empty, it is used as the PATH
+    /// variable. `childProcessModifier` is called in the child process before the shell starts.
     ScriptRun run(const QStringList &shell, const QString &script, const QStringList &options = {},
-                  const QString &path = {}, const std::function<void()> &prepare = {}) const
+                  const QString &path = {},
+                  const std::function<void()> &childProcessModifier = {}) const
     {
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        // The bundle's script runs itself again with "sh" as the owner of the installation folder.
-        // Provide an "sh" wrapper, so that the second run also uses the shell under test.
+        // The script restarts itself with "sh" to switch to another user. Put a wrapper named "sh"
+        // in PATH, so that the restarted script also runs in the shell under test.
         const qsizetype shellIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
         createFile(folder.filePath(QStringLiteral("shell/sh")),
@@ -96,7 +98,7 @@ struct BundleScriptFixture {
                                                 environment.value(QStringLiteral("PATH"))
                                           : path);
         process.setProcessEnvironment(environment);
-        process.setChildProcessModifier(prepare);
+        process.setChildProcessModifier(childProcessModifier);
         process.start(shell.first(),
                       shell.mid(1) + QStringList{bundle + QStringLiteral("/das-setup/") + script} +
                           options + QStringList{home});

@@ -10,7 +10,7 @@
 
 namespace das::test {
 
-/// A test case from tests/data/edits. The README in that folder describes the file format.
+/// A test case for editing a configuration file. See the README in tests/data/edits for its format.
 struct EditCase {
     DocumentKind kind = DocumentKind::Xml;
     QList<EditOp> ops; ///< The edits in order; each is applied to the result of the previous edit.
@@ -19,11 +19,12 @@ struct EditCase {
     std::optional<QByteArray> after; ///< The expected result; unset if the text must not change.
 };
 
-/// Parses a test case. Fails if the file is unreadable, has an unknown header, section or verb, or
-/// lacks an operation or a section.
+/// Reads a test case from the file `path`. Fails if the file is unreadable, malformed or
+/// incomplete.
 Result<EditCase> readEditCase(const QString &path);
 
-/// Plans and applies `ops` in order. Fails with the error of the first operation that fails.
+/// Applies the edit operations `ops` to `source` in order and returns the edited text. Fails as
+/// soon as one operation fails.
 Result<SourceText> applyOps(DocumentKind kind, const SourceText &source, const QList<EditOp> &ops);
 
 } // namespace das::test

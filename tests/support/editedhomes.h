@@ -47,8 +47,7 @@ private:
     QString m_installationFolder;
 };
 
-/// The database and Subversion passwords that the configuration files of the simulated installation
-/// folders contain.
+/// The database and Subversion passwords that are stored in the simulated installation folders.
 inline const Secrets kInstalledPasswords{
     {kDatabasePasswordName, QStringLiteral("db-secret")},
     {QStringLiteral("connections.metrics.password"), QStringLiteral("db-secret")},
@@ -56,8 +55,9 @@ inline const Secrets kInstalledPasswords{
 
 /// In-memory installation folders for all nodes of a plan, configured according to the plan.
 struct Homes {
-    /// Creates the simulated installation folders for `clusterPlan`. Their files are cached by
-    /// product and `variantName`, so different plans for one product need different variant names.
+    /// Creates a simulated installation folder for each node of `clusterPlan`. Give each distinct
+    /// plan its own `variantName`, because the name is part of the cache key for the generated
+    /// files.
     explicit Homes(const ClusterPlan &clusterPlan, const QString &variantName = {})
         : plan(clusterPlan),
           name(variantName),
@@ -110,7 +110,8 @@ struct Homes {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
     }
 
-    /// Returns the configured files of `node`, keyed by path. The result is cached for all tests.
+    /// Returns the configuration files that the plan generates for `node`, keyed by path. The
+    /// result is cached.
     QMap<QString, QByteArray> configuredFiles(const NodePlan &node) const
     {
         static QMap<QString, QMap<QString, QByteArray>> filesByNodeCache;

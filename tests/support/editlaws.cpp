@@ -13,12 +13,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool setsSingleValue(EditVerb verb)
+bool isSingleValueEdit(EditVerb verb)
 {
     return verb == EditVerb::Set || verb == EditVerb::Uncomment || verb == EditVerb::JavaOption;
 }
 
-/// Returns the byte offset in the encoded file of the character at `offset`.
+/// Converts a character offset in the text to a byte offset in the encoded file.
 qsizetype byteOffset(const SourceText &source, qsizetype offset)
 {
     return source.withEdits({{{offset, source.text().size()}, {}}})->bytes().size();
@@ -34,18 +34,17 @@ bool areUneditedBytesUnchanged(const SourceText &source, const SourceText &edite
     const QByteArray before = source.bytes();
     const QByteArray after = edited.bytes();
     qsizetype unchangedSpanStart = 0;
-    qsizetype editedTextShift =
-        0; // The number of characters by which earlier edits shifted the text.
+    qsizetype offsetDelta = 0; // The number of characters by which earlier edits shifted the text.
     for (const TextEdit &edit : std::as_const(edits)) {
         const qsizetype begin = byteOffset(source, unchangedSpanStart);
         const qsizetype size = byteOffset(source, edit.span.begin) - begin;
         if (before.mid(begin, size) !=
-            after.mid(byteOffset(edited, unchangedSpanStart + editedTextShift), size))
+            after.mid(byteOffset(edited, unchangedSpanStart + offsetDelta), size))
             return false;
         unchangedSpanStart = edit.span.end;
-        editedTextShift += edit.replacement.size() - (edit.span.end - edit.span.begin);
+        offsetDelta += edit.replacement.size() - (edit.span.end - edit.span.begin);
     }
-    return edited.text().size() == source.text().size() + editedTextShift;
+    return edited.text().size() == source.text().size() + offsetDelta;
 }
 
 /// Returns all "key=value" entries of a properties file except the entry that `op` edits.
@@ -86,9 +85,8 @@ QStringList xmlValuesExceptTarget(const SourceText &source, const EditOp &op)
     return values;
 }
 
-/// Returns all values in the file except the one that `op` edits, so that tests can verify that
-/// they stay unchanged. Returns an empty list if this check does not support the file format or
-/// operation.
+/// Returns all values in the file except the value that `op` edits. Returns an empty list if the
+/// file format or the operation is not supported.
 QStringList valuesExceptTarget(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     if (kind == DocumentKind::Properties)
@@ -106,7 +104,8 @@ struct XmlElementRef {
     const XmlElement &value() const { return index.element(id); }
 };
 
-/// Returns whether `actual` has the name, attributes, leaf text and children of `expected`.
+/// Returns whether the XML element `actual` matches `expected`. Additional attributes and children
+/// in `actual` are allowed.
 bool matchesElement(const XmlElementRef &actual, const XmlElementRef &expected)
 {
     const XmlElement &element = expected.value();
@@ -126,7 +125,8 @@ bool matchesElement(const XmlElementRef &actual, const XmlElementRef &expected)
            std::ranges::all_of(element.children, actualHasChild);
 }
 
-/// Returns whether the element that `op` edits contains the XML fragments of `op`.
+/// Returns whether the edited document contains the XML elements that the operation `op` should
+/// have written.
 bool containsFragments(const SourceText &edited, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
@@ -156,7 +156,8 @@ bool isIdempotent(DocumentKind kind, const SourceText &edited, const EditOp &op)
     return secondPassEdits && secondPassEdits->isEmpty();
 }
 
-/// Returns whether the XML index of the edited text equals the index of a freshly parsed copy.
+/// Returns whether the edited text yields the same XML elements and comments as `decoded`, which is
+/// the same text after encoding it to bytes and decoding it again.
 bool isIndexConsistent(const SourceText &edited, const SourceText &decoded)
 {
     const Result<XmlIndex> updatedIndex = XmlIndex::build(edited);
@@ -175,8 +176,8 @@ QString violatedInvariant(DocumentKind kind, const SourceText &source, const Sou
         return u"the result is read as another text"_s;
     if (kind == DocumentKind::Xml && !isIndexConsistent(edited, *decoded))
         return u"the elements of the result are not where they are thought to be"_s;
-    if (!(setsSingleValue(op.verb) ? canReadValueBack(kind, edited, op)
-                                   : containsFragments(edited, op)))
+    if (!(isSingleValueEdit(op.verb) ? canReadValueBack(kind, edited, op)
+                                     : containsFragments(edited, op)))
         return u"what was set is not read back"_s;
     if (!isIdempotent(kind, edited, op))
         return u"a second time changes again"_s;

@@ -13,14 +13,15 @@ struct CheckedEdit {
     QString violatedInvariant; ///< Describes the violated invariant; empty if all invariants hold.
 };
 
-/// Applies `op` and checks the invariants that hold for every edit:
-/// - No byte outside the planned spans changes.
+/// Applies the edit operation `op` to a configuration file and checks these invariants:
+/// - No byte outside the edited ranges changes.
 /// - The new value can be read back, and all other values are unchanged.
-/// - The result decodes to the text that was written, and its XML index matches a fresh parse.
-/// - Applying the edit a second time changes nothing.
+/// - Encoding and decoding the result yields the same text and the same XML structure.
+/// - Applying the operation a second time changes nothing.
 CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
-/// Returns a path to the element `id`, with predicates that distinguish it from similar elements.
+/// Returns an XPath-like path to the element `id`. Predicates such as [@name='x'] distinguish the
+/// element from its siblings.
 XmlPath xmlPathToElement(const XmlIndex &index, int id);
 
 /// Returns `path` without conditions on the children of its last element: `/a/b[c='1']` becomes

@@ -32,7 +32,7 @@ public:
     }
 
     QMap<QString, QString> entries;
-    /// The error with which every keyring request fails. The default, Done, lets requests succeed.
+    /// The status of every reply. Set it to an error value to make all requests fail.
     KeyringReply::Kind replyStatus = KeyringReply::Done;
     int readCount = 0;
 

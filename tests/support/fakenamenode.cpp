@@ -47,7 +47,7 @@ QByteArray withLengthPrefix(const QByteArray &message)
 }
 
 /// Reads a message that is prefixed with its varint length. Returns false if it is incomplete.
-bool readDelimited(CodedInputStream &stream, std::string &message)
+bool readLengthPrefixedMessage(CodedInputStream &stream, std::string &message)
 {
     uint32_t size = 0;
     return stream.ReadVarint32(&size) && stream.ReadString(&message, int(size));
@@ -231,7 +231,7 @@ bool FakeNameNode::acceptHandshake(int connection)
         return false;
     const QByteArray version = QByteArray::number(handshake.at(4));
     if (m_setup.state == State::HadoopVersion1) {
-        // Hadoop 1 replies with the call ID, the status, and the length-prefixed class and message.
+        // Send an error in Hadoop 1's format: call ID, status, exception class and message.
         const QByteArray exception("org.apache.hadoop.ipc.RPC$VersionMismatch");
         const QByteArray message =
             "Server IPC version 4 cannot communicate with client version " + version;
@@ -262,8 +262,8 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
                             int(frame.size()));
     std::string bytes;
     das::wire::RpcRequestHeader header;
-    if (!readDelimited(stream, bytes) || !header.ParseFromString(bytes) ||
-        header.client_id().size() != 16 || !readDelimited(stream, bytes))
+    if (!readLengthPrefixedMessage(stream, bytes) || !header.ParseFromString(bytes) ||
+        header.client_id().size() != 16 || !readLengthPrefixedMessage(stream, bytes))
         return false;
     if (header.call_id() == kConnectionContextCallId) {
         das::wire::RpcConnectionContext context;
@@ -274,7 +274,7 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
     }
     das::wire::RpcMethod method;
     std::string request;
-    if (!method.ParseFromString(bytes) || !readDelimited(stream, request))
+    if (!method.ParseFromString(bytes) || !readLengthPrefixedMessage(stream, request))
         return false;
     const QByteArray name = QByteArray::fromStdString(method.name());
     {

@@ -10,8 +10,7 @@
 
 namespace das::test {
 
-/// A fake HDFS NameNode for connection tests. It implements a small part of Hadoop's RPC protocol,
-/// and every folder listing contains the same two entries.
+/// A fake HDFS NameNode for connection tests. It implements a small part of Hadoop's RPC protocol.
 class FakeNameNode {
 public:
     enum class State : quint8 {
@@ -21,12 +20,12 @@ public:
         KerberosOnly,       ///< The server rejects clients that do not use Kerberos.
         HadoopVersion1,     ///< The server behaves like Hadoop 1, which uses IPC version 4.
         NonNameNodeService, ///< The server is a Hadoop service other than a NameNode.
-        HttpServer ///< The server is a web server that waits for the end of a request line.
+        HttpServer          ///< The server acts as a web server and waits for an HTTP request line.
     };
     struct Setup {
         State state = State::Active;
         bool isInSafeMode = false;
-        /// If false, the version request is denied, as Hadoop does for ordinary users.
+        /// Whether clients may query the Hadoop version. Real servers deny this to ordinary users.
         bool allowsVersionRequest = true;
         QByteArray version = "2.7.1";
         quint64 capacityBytes = 1000;
@@ -45,7 +44,7 @@ public:
     int port() const { return m_port; }
     /// Returns the names of the RPC methods that clients called, such as "setSafeMode".
     QList<QByteArray> calls() const;
-    /// Returns the effective user of the latest connection.
+    /// Returns the user name that the most recent client sent.
     QByteArray user() const;
 
 private:

@@ -20,7 +20,8 @@ int unsyncedRenameCount = 0;
 
 enum class RequiredResource { DiskSpace, Nothing };
 
-/// Counts a call and returns whether it may proceed. Sets errno if the call must fail.
+/// Counts an intercepted file system call. Returns false and sets errno if the call must fail
+/// because of the injected fault.
 bool mayCallProceed(RequiredResource resource)
 {
     using das::test::InjectedFault;
@@ -75,13 +76,13 @@ int crashUnsafeRenameCount()
 
 extern "C" {
 
-ssize_t write(int file, const void *bytes, size_t size)
+ssize_t write(int fileDescriptor, const void *bytes, size_t size)
 {
     static const auto libcFunction = findLibcFunction("write", &write);
-    hasUnsyncedWrite = hasUnsyncedWrite || file > STDERR_FILENO;
+    hasUnsyncedWrite = hasUnsyncedWrite || fileDescriptor > STDERR_FILENO;
     // Writes to standard output and standard error do not count as file system changes.
-    return file <= STDERR_FILENO || mayCallProceed(RequiredResource::DiskSpace)
-               ? libcFunction(file, bytes, size)
+    return fileDescriptor <= STDERR_FILENO || mayCallProceed(RequiredResource::DiskSpace)
+               ? libcFunction(fileDescriptor, bytes, size)
                : -1;
 }
 
@@ -111,29 +112,30 @@ int mkdir(const char *path, mode_t mode) noexcept
     return mayCallProceed(RequiredResource::DiskSpace) ? libcFunction(path, mode) : -1;
 }
 
-int syncfs(int file) noexcept
+int syncfs(int fileDescriptor) noexcept
 {
     static const auto libcFunction = findLibcFunction("syncfs", &syncfs);
     hasUnsyncedWrite = hasUnsyncedRename = false;
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file) : -1;
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor) : -1;
 }
 
-int fchmod(int file, mode_t mode) noexcept
+int fchmod(int fileDescriptor, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchmod", &fchmod);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, mode) : -1;
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, mode) : -1;
 }
 
-int fchown(int file, uid_t owner, gid_t group) noexcept
+int fchown(int fileDescriptor, uid_t owner, gid_t group) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchown", &fchown);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, owner, group) : -1;
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, owner, group)
+                                                     : -1;
 }
 
-int futimens(int file, const struct timespec times[2]) noexcept
+int futimens(int fileDescriptor, const struct timespec times[2]) noexcept
 {
     static const auto libcFunction = findLibcFunction("futimens", &futimens);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, times) : -1;
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, times) : -1;
 }
 
 int open(const char *path, int flags, ...)

@@ -10,17 +10,17 @@ namespace das::test {
 enum class InjectedFault {
     None,
     Kill,    ///< The process is killed before the call takes effect.
-    NoSpace, ///< This call and all later calls fail with ENOSPC if they need disk space.
-    Fail,    ///< Only this call fails, with EIO.
+    NoSpace, ///< Simulates a full disk: from now on, calls that need space fail with ENOSPC.
+    Fail,    ///< A single call fails with EIO; later calls succeed.
 };
 
-/// Resets the call counter and injects `fault` at call number `callNumber`, counting from 1.
+/// Injects `fault` into file system call number `callNumber`, where 1 is the next call.
 void setFaultPoint(InjectedFault fault, int callNumber);
 /// Returns the number of file system calls since setFaultPoint().
 int fileSystemCallCount();
-/// Returns the number of renames that a power failure could corrupt or undo. A rename counts if
-/// written data was not yet synced to disk before it. The last rename also counts if no sync
-/// followed it.
+/// Returns the number of rename() calls that were not safe against a power failure. A rename is
+/// unsafe if earlier writes had not been synced to disk. The final rename is unsafe until the file
+/// system is synced again.
 int crashUnsafeRenameCount();
 
 } // namespace das::test

@@ -10,7 +10,7 @@ namespace das::test {
 struct ExpectedFaultTexts {
     QString protocol;            ///< The protocol name in the handshake error, such as "ZooKeeper".
     QString garbageErrorMessage; ///< The expected message when the server sends random bytes.
-    QString timeoutText;         ///< The timeout as text, as in "did not respond within TIME".
+    QString timeoutText;         ///< The timeout as it appears in the error message.
 };
 
 /// Adds a Qt Test data row for each way in which a FaultServer can misbehave. The column "words"

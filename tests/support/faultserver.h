@@ -17,13 +17,14 @@ enum class Fault : quint8 {
     ClosesAtOnce,  ///< The server closes each connection immediately.
     Garbage,       ///< The server sends 100 MB of random bytes.
     WrongProtocol, ///< The server sends an HTTP response.
-    None           ///< The server sends its bytes immediately and keeps the connection open.
+    None           ///< No fault: the server responds at once and keeps the connection open.
 };
 
 /// A TCP server on a free port of 127.0.0.1 that misbehaves, for testing error handling.
 class FaultServer {
 public:
-    /// `bytes` is the response for Fault::None. Fault::Slow sends it byte by byte, repeatedly.
+    /// Creates a server that simulates `fault`. With Fault::None and Fault::Slow, the server
+    /// responds with `bytes`.
     explicit FaultServer(Fault fault, QByteArray bytes = "slow ");
     ~FaultServer();
     FaultServer(const FaultServer &) = delete;

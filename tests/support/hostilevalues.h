@@ -7,8 +7,7 @@
 
 namespace das::test {
 
-/// A value without special characters. Tests compare the files generated with this value to the
-/// files generated with each of hostileValues().
+/// A value without special characters. It is the baseline in tests of quoting and escaping.
 inline const QString kHarmlessValue = QStringLiteral("harmless");
 
 /// A value with characters that are special in one of the generated formats, such as XML or shell.
@@ -18,10 +17,10 @@ struct HostileValue {
 };
 const QList<HostileValue> &hostileValues();
 
-/// A text field of the plan, with the prefix and suffix that make a value pass its validation.
+/// A text field of the plan that tests fill with special characters. `prefix` and `suffix` are
+/// added to the test value so that the field passes validation.
 struct HostileField {
-    /// The key by which validation issues refer to this field of the plan. A field that belongs to
-    /// a node is set on one node of each role.
+    /// Identifies the field in validation results (see Issue::where).
     const char *where;
     void (*set)(ClusterPlan &plan, const QString &value);
     QString prefix;

@@ -69,8 +69,8 @@ void KeyboardUser::continueTo(const QString &step)
 {
     WizardDriver &driver = m_user.driver();
     const auto advanceTowardsPage = [&] {
-        // Press Alt+Right (Next) on every poll, because the wizard may stay on a page while it
-        // checks the input in the background.
+        // Press Alt+Right (Next) repeatedly, because the wizard may not advance until it has
+        // finished checking the input in the background.
         if (driver.step() != step && driver.isNextEnabled())
             m_user.press(Qt::Key_Right, Qt::AltModifier);
         return driver.step() == step;

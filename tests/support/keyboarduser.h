@@ -4,12 +4,13 @@
 
 namespace das::test {
 
-/// The values that a new user enters to set up the seven-node cluster from the guide.
+/// The values that a simulated user enters in the wizard to set up a seven-node cluster.
 struct WizardInputValues {
     QString pack; ///< The path of the product pack (a zip file).
     QString databaseHost = QStringLiteral("192.0.2.53");
     QString databasePassword = QStringLiteral("My5ql-secret");
-    /// The hosts file entries of the HBase hosts, all on one line as WSO2's guide prints them.
+    /// The /etc/hosts entries of the HBase hosts. They are on one line, as in WSO2's clustering
+    /// guide.
     QString hostsLines = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
                                         "hbase3.example.com 192.0.2.168 hbase2.example.com");
     QStringList addresses = {}; ///< The IP addresses of the nodes.

@@ -39,18 +39,18 @@ void stopProcess(QProcess &process)
 
 /// The environment variables that are removed for tests, so that programs can neither open windows
 /// on the user's desktop nor select the desktop's keyring.
-constexpr std::array kDesktopVariables{"DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP",
-                                       "DESKTOP_SESSION", "KDE_FULL_SESSION"};
-constexpr std::array kFolderVariables{"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME", "XDG_CONFIG_HOME",
-                                      "XDG_CACHE_HOME"};
+constexpr std::array kDesktopEnvironmentVariables{
+    "DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP", "DESKTOP_SESSION", "KDE_FULL_SESSION"};
+constexpr std::array kFolderEnvironmentVariables{"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME",
+                                                 "XDG_CONFIG_HOME", "XDG_CACHE_HOME"};
 
 } // namespace
 
 KeyringSession::KeyringSession() : m_environment(QProcessEnvironment::systemEnvironment())
 {
-    for (const char *name : kDesktopVariables)
+    for (const char *name : kDesktopEnvironmentVariables)
         m_environment.remove(QLatin1StringView(name));
-    for (const char *name : kFolderVariables) {
+    for (const char *name : kFolderEnvironmentVariables) {
         const QString folder = path(QString::fromLatin1(name).toLower());
         QDir().mkpath(folder);
         QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
@@ -67,9 +67,9 @@ KeyringSession::~KeyringSession()
 
 void KeyringSession::join() const
 {
-    for (const char *name : kDesktopVariables)
+    for (const char *name : kDesktopEnvironmentVariables)
         qunsetenv(name);
-    for (const char *name : kFolderVariables)
+    for (const char *name : kFolderEnvironmentVariables)
         qputenv(name, m_environment.value(QLatin1StringView(name)).toLocal8Bit());
     qputenv("DBUS_SESSION_BUS_ADDRESS", address().toLocal8Bit());
 }
@@ -104,17 +104,18 @@ bool KeyringSession::startKeyring(bool shouldUnlock)
         return false;
     m_keyringDaemon.write("the ring's own");
     m_keyringDaemon.closeWriteChannel();
-    QProcess lockStateQuery;
-    lockStateQuery.setProcessEnvironment(m_environment);
+    QProcess lockQueryProcess;
+    lockQueryProcess.setProcessEnvironment(m_environment);
     for (int i = 0; i < 100; ++i) {
-        lockStateQuery.start(u"dbus-send"_s,
-                             {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
-                              u"--dest=org.freedesktop.secrets"_s,
-                              u"/org/freedesktop/secrets/aliases/default"_s,
-                              u"org.freedesktop.DBus.Properties.Get"_s,
-                              u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
-        if (lockStateQuery.waitForFinished() && lockStateQuery.exitCode() == 0)
-            return lockStateQuery.readAllStandardOutput().contains(shouldUnlock ? "false" : "true");
+        lockQueryProcess.start(u"dbus-send"_s,
+                               {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
+                                u"--dest=org.freedesktop.secrets"_s,
+                                u"/org/freedesktop/secrets/aliases/default"_s,
+                                u"org.freedesktop.DBus.Properties.Get"_s,
+                                u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
+        if (lockQueryProcess.waitForFinished() && lockQueryProcess.exitCode() == 0)
+            return lockQueryProcess.readAllStandardOutput().contains(shouldUnlock ? "false"
+                                                                                  : "true");
         QTest::qWait(100);
     }
     return false;

@@ -8,10 +8,11 @@ namespace das::test {
 /// The name of the built-in sample pack.
 inline const QString kSamplePackName = QStringLiteral("sample");
 
-/// Returns the names of the product packs that tests can use: the built-in sample (DAS 3.0.0),
-/// WSO2's unpacked original packs, and a small substitute (StandInPack) for every other product.
+/// Returns the names of all product packs (WSO2 distributions) that tests can use. The list
+/// includes the built-in sample, the real packs that are available, and small imitations of the
+/// other products.
 QStringList testPackNames();
-/// Opens a pack from testPackNames(). Fails if an unpacked original pack cannot be opened.
+/// Opens the product pack `name`, which is one of testPackNames(). Fails if the pack is unreadable.
 Result<std::unique_ptr<PackSource>> openTestPack(const QString &name);
 /// Returns the product ID of a pack from testPackNames().
 QString productIdOfPack(const QString &pack);

@@ -20,9 +20,8 @@ namespace {
 constexpr int kPermissionBits = 07777;
 constexpr int kGroupAndOtherBits = 0077;
 
-/// Returns the three ways in which `passwordMarker` can appear inside Base64-encoded data. Base64
-/// encodes groups of three bytes, so the encoding depends on the marker's position in a group. The
-/// characters at the edges, which also depend on neighbouring bytes, are left out.
+/// Returns the three substrings that reveal `passwordMarker` in Base64 data. There are three
+/// because Base64 encodes groups of three bytes, and the marker can start at any byte of a group.
 QList<QByteArray> base64Encodings(const QByteArray &passwordMarker)
 {
     QList<QByteArray> encodedPasswords;
@@ -80,7 +79,7 @@ QList<FileWithPassword> findZipEntriesWithPassword(const QString &path,
 {
     const Result<ZipArchive> archive = openZip(path);
     if (!archive)
-        return {}; // The caller has already searched the raw bytes of the invalid zip.
+        return {}; // Not a valid zip. The caller has already searched it as a plain file.
     QList<FileWithPassword> leakingFiles;
     for (zip_int64_t i = 0; i < zip_get_num_entries(archive->get(), 0); ++i) {
         const auto index = zip_uint64_t(i);

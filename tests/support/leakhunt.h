@@ -7,11 +7,11 @@
 
 namespace das::test {
 
-/// Returns the byte sequences that reveal a leaked password.
+/// Returns the byte sequences to search for when looking for leaked passwords: each marker as plain
+/// text, Base64, hexadecimal and UTF-16.
 ///
-/// Each marker is a unique alphanumeric part of a password. Escaping for XML, properties, JSON,
-/// URLs, SQL or a shell leaves a marker unchanged, so the result contains each marker as plain text
-/// and in Base64, hexadecimal and UTF-16.
+/// A marker is a unique part of a test password. It is alphanumeric, so escaping does not change
+/// it.
 QList<QByteArray> encodingsOfPasswords(const QList<QByteArray> &passwordMarkers);
 
 bool containsPassword(const QByteArray &bytes, const QList<QByteArray> &encodedPasswords);
@@ -24,8 +24,8 @@ struct FileWithPassword {
     bool isInPrivateFolder = false;
 };
 
-/// Returns the files and zip entries below `folder` whose name or contents include one of the
-/// encoded passwords in `encodedPasswords` (see encodingsOfPasswords()).
+/// Returns the files and zip entries below `folder` that have one of `encodedPasswords` in their
+/// name or contents.
 QList<FileWithPassword> findFilesWithPassword(const QString &folder,
                                               const QList<QByteArray> &encodedPasswords);
 

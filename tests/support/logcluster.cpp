@@ -58,8 +58,8 @@ void LogCluster::start(const QString &name)
         u"Local member: [%1] - Host:%2, Remote Host:null, Port: %3, HTTP:9763, HTTPS:9443, "
         "Domain: %4, Sub-domain:worker, Active:true"_s.arg(
             m_memberIdByNodeId[name], node.ip, QString::number(node.port), m_plan.cluster.domain));
-    for (const QString &peerNode : reachableNodes)
-        logMembershipChange(peerNode, name, u"joined"_s);
+    for (const QString &otherNode : reachableNodes)
+        logMembershipChange(otherNode, name, u"joined"_s);
     if (reachableNodes.isEmpty())
         electCoordinator(name);
     add(name, u"INFO"_s, kHazelcastLogger, u"Cluster initialization completed"_s);
@@ -97,23 +97,23 @@ void LogCluster::kill(const QString &node)
 {
     m_runningNodes.removeOne(node);
     const QStringList reachableNodes = runningNodesOnSameNetwork(node);
-    for (const QString &peerNode : reachableNodes)
-        logMembershipChange(peerNode, node, u"left"_s);
+    for (const QString &otherNode : reachableNodes)
+        logMembershipChange(otherNode, node, u"left"_s);
     if (m_coordinatorNodeIds.removeOne(node) && !reachableNodes.isEmpty())
         electCoordinator(reachableNodes.first());
 }
 
 void LogCluster::split(const QStringList &isolatedNodes)
 {
-    QStringList nonIsolatedNodes;
+    QStringList remainingNodes;
     for (const QString &node : std::as_const(m_runningNodes)) {
         if (!isolatedNodes.contains(node))
-            nonIsolatedNodes.append(node);
+            remainingNodes.append(node);
     }
     for (const QString &node : isolatedNodes) {
-        for (const QString &peerNode : nonIsolatedNodes) {
-            logMembershipChange(node, peerNode, u"left"_s);
-            logMembershipChange(peerNode, node, u"left"_s);
+        for (const QString &otherNode : remainingNodes) {
+            logMembershipChange(node, otherNode, u"left"_s);
+            logMembershipChange(otherNode, node, u"left"_s);
         }
         m_networkIdByNode[node] = 1;
     }
@@ -196,9 +196,10 @@ void LogCluster::logRoleStartup(const NodePlan &node)
 QStringList LogCluster::runningNodesOnSameNetwork(const QString &node) const
 {
     QStringList reachableNodes;
-    for (const QString &peerNode : m_runningNodes) {
-        if (peerNode != node && m_networkIdByNode.value(peerNode) == m_networkIdByNode.value(node))
-            reachableNodes.append(peerNode);
+    for (const QString &otherNode : m_runningNodes) {
+        if (otherNode != node &&
+            m_networkIdByNode.value(otherNode) == m_networkIdByNode.value(node))
+            reachableNodes.append(otherNode);
     }
     return reachableNodes;
 }

@@ -14,8 +14,8 @@ namespace das::test {
 QByteArray logLine(const QString &time, const QString &level, const QString &logger,
                    const QString &message);
 
-/// Simulates the log files of a cluster whose nodes start, stop and crash. The messages follow the
-/// formats of the products (facts: logs, lines).
+/// Simulates the log files of a cluster whose nodes start, stop and crash. The messages have the
+/// same format as those of real WSO2 servers (facts: logs, lines).
 class LogCluster {
 public:
     explicit LogCluster(const ClusterPlan &plan);
@@ -25,9 +25,9 @@ public:
     void start(const QString &node);
     void startAll();
     void stop(const QString &node); ///< Logs an orderly shutdown of the node.
-    void kill(const QString &node); ///< Simulates a crash, which only the other nodes log.
-    /// Simulates a split brain between `isolatedNodes` and the other nodes. Each side logs that the
-    /// other side left, and the nodes in `isolatedNodes` elect a coordinator if needed.
+    void kill(const QString &node); ///< Simulates a crash: the other nodes log that `node` left.
+    /// Simulates a network partition between `isolatedNodes` and the other nodes. Each side logs
+    /// that the other side left. The isolated side elects a cluster coordinator if needed.
     void split(const QStringList &isolatedNodes);
 
     /// Appends a line to the log of `node`.

@@ -10,8 +10,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Calls `sessionAction` with a root session. Logs a warning and returns false if either step
-/// fails.
+/// Connects to the database as root and calls `sessionAction`. Logs a warning and returns false if
+/// the connection or the action fails.
 bool runInRootSession(int port, const QString &password,
                       const std::function<bool(MySqlSession &)> &sessionAction)
 {

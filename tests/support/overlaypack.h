@@ -5,7 +5,7 @@
 
 namespace das::test {
 
-/// A read-only view of a product pack with the changes of one node applied.
+/// A read-only view of the product's files as they would be after one node's changes are applied.
 class OverlayPack final : public PackSource {
 public:
     OverlayPack(const PackSource &pack, NodeChanges changes);

@@ -5,8 +5,8 @@
 
 namespace das::test {
 
-/// Writes a product pack zip with the sample pack's files, passing `options` to support/packzip.py.
-/// Returns false on failure; the script prints the reason to standard error.
+/// Writes a zip of the sample product files to `path` by running packzip.py with `options`. Returns
+/// false if the script fails.
 bool makePackZip(const QString &path, const QStringList &options);
 
 /// The differences between two zip files, according to Python's zipfile module.

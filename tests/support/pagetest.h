@@ -29,7 +29,8 @@ struct PageOnScreen {
         page->initializePage();
         page->show();
     }
-    /// Hides the page first, because a field that loses the focus still accesses its page.
+    /// Hides the page before destroying it, because a field accesses its page when it loses the
+    /// focus.
     ~PageOnScreen() { page->hide(); }
     Q_DISABLE_COPY_MOVE(PageOnScreen)
 

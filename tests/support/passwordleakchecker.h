@@ -8,7 +8,8 @@
 
 namespace das::test {
 
-/// Test passwords that consist of a unique marker surrounded by characters that need escaping.
+/// A set of test passwords. Each password contains a unique, searchable string (the marker) and
+/// some characters that need escaping.
 struct TestPasswords {
     QString name; ///< The name of the secrets file that contains these passwords.
     QByteArray mysqlPasswordMarker;
@@ -29,19 +30,20 @@ public:
 
     static const TestPasswords kOldPasswords;
     static const TestPasswords kNewPasswords;
-    /// The passwords for tests in which a configuration file cannot represent the password.
+    /// Tests append an unencodable character to these passwords, so that writing them to a
+    /// configuration file fails.
     static const TestPasswords kUnencodablePasswords;
 
-    /// Returns a path in the folder that das-setup writes to and that checkFiles() searches.
+    /// Returns the path of `name` in the output folder, which is searched for leaked passwords.
     QString path(const QString &name) const { return m_outputFolder.filePath(name); }
-    /// Returns a path in the folder for test input, which may contain passwords. Its subfolder
-    /// "programs" comes first in PATH.
+    /// Returns the path of `name` in the input folder, where files may contain passwords.
+    /// Executables in the subfolder "programs" override those in PATH.
     QString inputPath(const QString &name) const { return m_inputFolder.filePath(name); }
     KeyringSession &session() { return m_session; }
     const QSet<QString> &testedCommands() const { return m_testedCommands; }
 
-    /// Runs das-setup and fails the test if a password leaks. `straceFault` is an optional fault
-    /// for strace to inject (see runTraced()).
+    /// Runs das-setup and fails the test if a password leaks. `straceFault` optionally injects a
+    /// system call fault, such as "rename:signal=KILL:when=3".
     TracedRun run(const QStringList &arguments, PasswordSource source = PasswordSource::None,
                   const TestPasswords &testPasswords = kOldPasswords,
                   const QString &straceFault = {});

@@ -11,8 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the path of a PostgreSQL program. Debian installs these in a versioned folder, not in
-/// PATH.
+/// Returns the path of a PostgreSQL program. Debian installs the programs below
+/// /usr/lib/postgresql, which is not in PATH.
 QString postgresProgramPath(const QString &name)
 {
     const QDir versionsFolder(u"/usr/lib/postgresql"_s);
@@ -23,8 +23,8 @@ QString postgresProgramPath(const QString &name)
                : versionsFolder.filePath(versionNames.first() + u"/bin/"_s + name);
 }
 
-/// Returns the command line for a server program. PostgreSQL refuses to run as root, so root runs
-/// it as the user "nobody". The program is still killed when the test process ends.
+/// Returns the command line that starts a PostgreSQL program. If the test runs as root, the command
+/// switches to the user "nobody", because PostgreSQL refuses to run as root.
 QStringList serverCommandLine(const QString &program, const QStringList &arguments)
 {
     const QStringList commandLine = QStringList(postgresProgramPath(program)) + arguments;
@@ -54,16 +54,17 @@ bool PostgresProcess::start(const QStringList &options)
     const QString key = m_process.path(u"key.pem"_s);
     const QString certificate = m_process.path(u"certificate.pem"_s);
     const QString password = m_process.path(u"password"_s);
-    const QString data = m_process.path(u"data"_s);
+    const QString dataFolder = m_process.path(u"data"_s);
     runProgram(u"openssl"_s,
                {u"req"_s, u"-x509"_s, u"-newkey"_s, u"rsa:2048"_s, u"-nodes"_s, u"-days"_s, u"2"_s,
                 u"-subj"_s, u"/CN=elsewhere.invalid"_s, u"-keyout"_s, key, u"-out"_s, certificate});
     m_process.writeFile(u"password"_s, kRootPassword);
     for (const QString &path : {m_process.folder(), key, certificate, password})
         chownToNobody(path);
-    const QStringList initCommand = serverCommandLine(
-        u"initdb"_s, {u"--pgdata="_s + data, u"--username=postgres"_s, u"--pwfile="_s + password,
-                      u"--auth=md5"_s, u"--encoding=UTF8"_s, u"--locale=C"_s, u"--no-sync"_s});
+    const QStringList initCommand =
+        serverCommandLine(u"initdb"_s, {u"--pgdata="_s + dataFolder, u"--username=postgres"_s,
+                                        u"--pwfile="_s + password, u"--auth=md5"_s,
+                                        u"--encoding=UTF8"_s, u"--locale=C"_s, u"--no-sync"_s});
     if (runProgram(initCommand.first(), initCommand.mid(1)).isEmpty())
         return false;
     QStringList settings{u"listen_addresses=127.0.0.1"_s,
@@ -73,7 +74,7 @@ bool PostgresProcess::start(const QStringList &options)
                          u"ssl=on"_s,
                          u"ssl_key_file="_s + key,
                          u"ssl_cert_file="_s + certificate};
-    QStringList arguments{u"-D"_s, data, u"-p"_s, QString::number(m_port)};
+    QStringList arguments{u"-D"_s, dataFolder, u"-p"_s, QString::number(m_port)};
     for (const QString &setting : settings + options)
         arguments += {u"-c"_s, setting};
     const QStringList serverCommand = serverCommandLine(u"postgres"_s, arguments);

@@ -106,8 +106,9 @@ QStringList fishCompletions(const QStringList &commandWords, const QString &fold
 
 QStringList zshCompletions(const QStringList &commandWords, const QString &folder)
 {
-    // Zsh completes only in an interactive shell, so the script types into one on a
-    // pseudo-terminal. There, compadd is wrapped to print the words that match.
+    // Tab completion works only in an interactive zsh, so this script starts zsh on a
+    // pseudo-terminal and types the command. It overrides zsh's compadd builtin to print the
+    // matches.
     const QString script = uR"(
         export TERM=dumb DOCS=$0 SETUP='
             fpath=($DOCS $fpath)

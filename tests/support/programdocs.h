@@ -20,9 +20,8 @@ QSet<QString> longOptionsIn(const QString &text);
 /// Returns the long options that `command` accepts.
 QSet<QString> longOptionsOf(const Command &command);
 
-/// Returns bash's tab completions for the last of `commandWords`; the first word is the program.
-/// The shell runs in `folder`. Split "--out=x" into the three words "--out", "=" and "x", as bash
-/// does.
+/// Returns bash's tab completions for the last word of a command line. The shell runs in `folder`.
+/// In `commandWords`, pass "--out=x" as three words ("--out", "=", "x"), because bash splits it so.
 QStringList bashCompletions(const QStringList &commandWords, const QString &folder = {});
 /// Returns fish's tab completions for the last word of `commandWords`. The shell runs in `folder`.
 QStringList fishCompletions(const QStringList &commandWords, const QString &folder = {});

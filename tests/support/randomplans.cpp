@@ -23,8 +23,8 @@ private:
     QRandomGenerator &m_random;
 };
 
-/// Returns a random JDBC URL that is more than a host and a port, such as a MySQL load-balancing
-/// URL. Returns an empty string for PostgreSQL.
+/// Returns a random JDBC URL in an unusual form, such as a MySQL load-balancing URL. Returns an
+/// empty string for PostgreSQL.
 QString randomCustomUrl(const DatabaseType &type, RandomChooser &chooser)
 {
     if (type.name == "mysql"_L1)
@@ -77,8 +77,8 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
     return connection;
 }
 
-/// Returns a JDBC URL for a server that is not among the plan's connections.
-QString randomUrlOutsidePlan(const QString &host, const QString &database, RandomChooser &chooser)
+/// Returns a JDBC URL for `database` on `host`, with a randomly chosen driver and parameters.
+QString randomJdbcUrl(const QString &host, const QString &database, RandomChooser &chooser)
 {
     return chooser
         .pickOneOf({u"jdbc:mysql://%1:3306/%2"_s, u"jdbc:mysql://%1:3307/%2?useSSL=false&a=b"_s,
@@ -89,7 +89,8 @@ QString randomUrlOutsidePlan(const QString &host, const QString &database, Rando
         .arg(host, database);
 }
 
-/// Returns whether several of the plan's databases can be schemas of one database on `connection`.
+/// Returns whether a random plan may use database schemas on `connection`. This requires PostgreSQL
+/// without a custom JDBC URL.
 bool supportsSchemas(const DatabaseConnection &connection)
 {
     return connection.type->name == "postgresql"_L1 && connection.url.isEmpty();
@@ -119,7 +120,7 @@ void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
         if (supportsSchemas(connection) && chooser.isTrueOneTimeIn(3))
             database.schema = u"s_"_s + QString(databaseInfo.key).toLower();
         else if (chooser.isTrueOneTimeIn(8))
-            database.url = randomUrlOutsidePlan(u"apart"_s, database.name, chooser);
+            database.url = randomJdbcUrl(u"apart"_s, database.name, chooser);
     }
 }
 
@@ -140,7 +141,7 @@ void randomizeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
     const bool hasUserPerNode = chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase;
     const bool hasSchemaPerNode = chooser.isTrueOneTimeIn(3) && supportsSchemas(connection);
     const bool hasUrlPerNode = chooser.isTrueOneTimeIn(6);
-    const QString nodeUrlTemplate = randomUrlOutsidePlan(u"%1"_s, u"%2"_s, chooser);
+    const QString nodeUrlTemplate = randomJdbcUrl(u"%1"_s, u"%2"_s, chooser);
     for (NodePlan &node : plan.nodes) {
         if (hasUserPerNode)
             node.databaseUser = node.id + u"_rw"_s;
@@ -197,9 +198,8 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
     }
 }
 
-/// Picks a random role and makes its nodes Hazelcast's well-known members, which other nodes
-/// contact to join the cluster. Half of the calls leave the plan unchanged. So does a role that
-/// fewer than two nodes or all nodes have.
+/// Sometimes makes the nodes of one random role Hazelcast's well-known members, which other nodes
+/// contact to join the cluster. Otherwise leaves the plan unchanged.
 void randomizeWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
 {
     const QList<NodePlan> wellKnownNodes =

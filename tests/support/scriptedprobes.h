@@ -8,8 +8,8 @@
 
 namespace das::test {
 
-/// The predefined result of one check in a fake connection test (see scriptedTask()). The check ID
-/// is the title in lower case.
+/// The predefined result of one step of a fake connection test. The step's ID is its title in lower
+/// case.
 struct ScriptedCheck {
     QString title;
     ProbeStatus status = ProbeStatus::Passed;
@@ -18,13 +18,12 @@ struct ScriptedCheck {
     QJsonObject facts = {};
 };
 
-/// A semaphore with which a test controls the pace of a fake connection test: each permit releases
-/// the result of one check. The fake test can still be cancelled while it waits.
+/// Lets a test control when a fake connection test reports its results. Each release() of the
+/// semaphore allows one more result.
 using ResultSemaphore = std::shared_ptr<QSemaphore>;
 
-/// Returns a fake connection test that reports the results in `script` without opening a
-/// connection. Each result waits for a permit of the semaphore `resultSemaphore`, unless
-/// `resultSemaphore` is null.
+/// Returns a fake connection test that reports the results in `script` without using the network.
+/// If `resultSemaphore` is set, the fake test acquires it before each result.
 inline ProbeTask scriptedTask(const QString &probe, const QString &target,
                               const QString &planFieldKey, const QList<ScriptedCheck> &script,
                               const ResultSemaphore &resultSemaphore = {})

@@ -52,7 +52,8 @@ QByteArray runProgram(const QString &program, const QStringList &arguments,
         QSKIP(reason);                                                                             \
     } while (false)
 
-/// Skips the test because it lacks privileges, for example in a container. Fails the test in CI.
+/// Skips the test because the process lacks privileges, for example in a container. In CI, the test
+/// fails instead.
 #define DAS_SKIP_UNPRIVILEGED(reason)                                                              \
     do {                                                                                           \
         if (qEnvironmentVariableIsSet("CI"))                                                       \

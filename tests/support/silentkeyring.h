@@ -20,12 +20,12 @@ public:
     Q_DISABLE_COPY_MOVE(SilentKeyring)
 
     bool isRegistered() const { return m_isRegistered; }
-    int calls() const { return m_calls; }
+    int calls() const { return m_callCount; }
 
     QString introspect(const QString & /*path*/) const override { return {}; }
     bool handleMessage(const QDBusMessage &message, const QDBusConnection & /*bus*/) override
     {
-        ++m_calls;
+        ++m_callCount;
         message.setDelayedReply(true);
         return true;
     }
@@ -33,7 +33,7 @@ public:
 private:
     QDBusConnection m_bus;
     bool m_isRegistered = false;
-    int m_calls = 0;
+    int m_callCount = 0;
 };
 
 } // namespace das::test

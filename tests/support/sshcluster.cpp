@@ -43,8 +43,8 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // Turn the second analyzer node into an indexer. Each analyzer needs a symbolic link for Spark
-    // at the same path, so two analyzers cannot run on one computer.
+    // Make the second analyzer (Spark) node an indexer node. Two analyzers cannot run on one
+    // computer, because both would create a symbolic link at the same path.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
@@ -81,8 +81,7 @@ void SshCluster::enableHostChecks()
     for (const Connection &endpoint : servicesOf(*profileById(plan.product), plan)) {
         const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());
         service->setListenBacklogSize(kListenBacklogSize);
-        // Ignore the result of listen(): it fails harmlessly if an earlier service in this loop
-        // already listens on the same port.
+        // Two services may share a port. The second listen() then fails, which is harmless.
         service->listen(QHostAddress::AnyIPv4, endpoint.port.toUShort());
     }
     for (const QString &address : std::as_const(m_nodeAddresses)) {

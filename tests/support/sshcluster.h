@@ -18,8 +18,8 @@ namespace das::test {
 /// The user that runs the simulated servers. This user exists on every Debian system.
 inline constexpr char kServerUserName[] = "daemon";
 
-/// The sample cluster on this computer, with one SSH server for each node and with StandInJava in
-/// place of the DAS servers. Requires root.
+/// Simulates the sample cluster on this computer. Each node has its own SSH server, and a fake
+/// `java` program replaces the DAS server. Requires root.
 class SshCluster {
 public:
     /// Creates the installation folders, SSH servers and sample pack, and saves the plan. `nodes`
@@ -28,27 +28,30 @@ public:
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
     void createFile(const QString &name, const QByteArray &bytes) const;
-    /// Makes kServerUserName the owner of `folder`, so that the owner differs from the SSH user.
+    /// Gives `folder` to the Unix user that runs the servers, so that its owner is not the SSH
+    /// user.
     static void chownToServerUser(const QString &folder);
 
     /// Starts an SSH server and creates a hosts file for an additional node.
     void addHost(const NodePlan &node);
 
-    /// Enables the checks that a deployment runs on each host, and opens the ports of the plan's
-    /// external services so that they are reachable. The test must first call
-    /// NetworkSandbox::enter().
+    /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
+    /// external services, such as databases, so that the checks can connect to them. Call
+    /// NetworkSandbox::enter() first.
     void enableHostChecks();
 
     /// Returns the Ansible settings (settings.yml) for the simulated hosts, without SSH addresses.
     QByteArray settings() const;
-    /// Writes settings.yml and an SSH configuration that maps the plan's addresses to the servers.
+    /// Writes the Ansible settings and an SSH configuration that redirects each node's address to
+    /// the node's local SSH server.
     void writeAnsibleAndSshSettings() const;
 
-    /// Returns a snapshot of the node's installation folder without the logs and the PID file.
+    /// Records the files in the node's installation folder for a later comparison. The logs and the
+    /// PID file are left out.
     static Tree snapshotHome(const NodePlan &node);
     void snapshotHomes();
-    /// Describes how the installation folders differ from their snapshots, and whether the hosts
-    /// files or the Spark link changed. Returns an empty string if nothing changed.
+    /// Describes what has changed on the simulated hosts since snapshotHomes() was called. Returns
+    /// an empty string if nothing has changed.
     QString changesSinceSnapshot() const;
 
     StandInJava java;
@@ -57,7 +60,7 @@ public:
     QByteArray owner = kServerUserName;
     ClusterPlan plan;
     std::list<SshServer> servers;
-    QMap<QString, Tree> before; ///< The snapshots of the installation folders, keyed by node ID.
+    QMap<QString, Tree> before; ///< The contents of each installation folder, keyed by node ID.
 
 private:
     QTemporaryDir m_folder;

@@ -12,9 +12,10 @@ struct SimulatedHostSettings {
 };
 
 /// Runs sshd with a new host key on a free port of 127.0.0.1. The current user can sign in with the
-/// key that is passed to start(), which returns false if sshd does not start.
+/// key that is passed to start().
 class SshServer {
 public:
+    /// Starts sshd and authorizes the key in `publicKeyFile`. Returns false if sshd does not start.
     bool start(const QString &publicKeyFile);
     bool start(const QString &publicKeyFile, const SimulatedHostSettings &hostSettings);
     int port() const { return m_port; }

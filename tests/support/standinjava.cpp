@@ -16,7 +16,7 @@ namespace {
 
 constexpr int kWorldWritableMode = 0777;
 
-QStringList linesOf(const QString &file)
+QStringList readLines(const QString &file)
 {
     const Result<QByteArray> bytes = readFile(file);
     return bytes ? QString::fromUtf8(*bytes).split(u'\n', Qt::SkipEmptyParts) : QStringList();
@@ -42,17 +42,17 @@ StandInJava::~StandInJava()
 
 QStringList StandInJava::startedServerFolders() const
 {
-    return linesOf(m_folder.filePath(u"starts"_s));
+    return readLines(m_folder.filePath(u"starts"_s));
 }
 
 QStringList StandInJava::history() const
 {
-    return linesOf(m_folder.filePath(u"history"_s));
+    return readLines(m_folder.filePath(u"history"_s));
 }
 
 int StandInJava::serverProcessId(const QString &home)
 {
-    return linesOf(home + u"/wso2carbon.pid"_s).value(0).toInt();
+    return readLines(home + u"/wso2carbon.pid"_s).value(0).toInt();
 }
 
 int StandInJava::runningServerCount() const

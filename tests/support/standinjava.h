@@ -17,17 +17,19 @@ public:
 
     /// Returns the installation folders of the started servers, in the order of their starts.
     QStringList startedServerFolders() const;
-    /// Returns the events in chronological order: "+FOLDER" when the server of an installation
-    /// folder finished starting, and "-FOLDER" when it was stopped.
+    /// Returns the server starts and stops in chronological order. A start is listed as "+FOLDER"
+    /// and a stop as "-FOLDER", where FOLDER is the server's installation folder.
     QStringList history() const;
     /// Returns the process ID of the latest server in the installation folder `home`, or 0.
     static int serverProcessId(const QString &home);
     /// Returns the number of running servers.
     int runningServerCount() const;
-    /// Injects `fault` into later starts of the server in `home`. An empty `home` clears the fault.
-    ///
-    /// With "port-taken", the server exits. With "alone", the server forms a separate cluster. With
-    /// "refused", it logs a database error and hangs if its password starts with "refused".
+    /// Makes the server in the installation folder `home` misbehave from its next start on. An
+    /// empty `home` clears the fault. The values of `fault` are:
+    /// - "port-taken": The server exits.
+    /// - "alone": The server forms a separate cluster.
+    /// - "refused": The server logs an error and hangs if its database password starts with
+    ///   "refused".
     void setFault(const QString &fault, const QString &home) const;
 
 private:

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString versionOf(const QString &productId)
+QString versionFromProductId(const QString &productId)
 {
     return productId.section(u'-', -1);
 }
@@ -36,8 +36,8 @@ QByteArray productDisplayName(const QString &productId)
     return names[productId.section(u'-', 0, 0)];
 }
 
-/// Returns whether the product uses the newest of the three layouts of event-processor.xml, in
-/// which the single-node mode is named "Single" (facts: event processing, modes).
+/// Returns whether the product has the newest format of event-processor.xml. That format names the
+/// single-node mode "Single" (facts: event processing, modes).
 bool hasNewestEventProcessorLayout(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
@@ -46,7 +46,7 @@ bool hasNewestEventProcessorLayout(const QString &productId)
         .contains(productId);
 }
 
-/// Removes the text around `innerText`, from the preceding `begin` through the following `end`.
+/// Removes the block that contains `innerText`. The block starts with `begin` and ends with `end`.
 void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin, const QByteArray &innerText,
                           const QByteArray &end)
 {
@@ -170,25 +170,27 @@ void StandInPack::copySamplePack()
     replace(file(u"security/cipher-tool.properties"_s), "repository/conf/",
             m_isEnterpriseIntegrator ? "conf/" : "repository/conf/");
     const QByteArray name = productDisplayName(m_productId);
-    // The real pack of this version also reports itself as 2.1.1.SNAPSHOT.
+    // The real API Manager Analytics 2.2.0 has the version 2.1.1.SNAPSHOT in its version.txt.
     if (m_productId == u"wso2am-analytics-2.2.0"_s) {
         add(u"bin/version.txt"_s, name + " v2.1.1.SNAPSHOT\n");
         add(u"bin/wso2carbon-version.txt"_s, "WSO2 Carbon Framework v4.4.26\n");
     } else {
-        add(u"bin/version.txt"_s, name + " v" + versionOf(m_productId).toLatin1() + '\n');
+        add(u"bin/version.txt"_s,
+            name + " v" + versionFromProductId(m_productId).toLatin1() + '\n');
     }
     replace(file(u"carbon.xml"_s), "<Name>WSO2 Data Analytics Server", "<Name>" + name);
     if (!m_productId.startsWith("wso2das-"_L1))
         replace(file(u"carbon.xml"_s), "<Offset>0</Offset>", "<Offset>1</Offset>");
-    const bool isDas31Or32 = m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
-    if (m_productId == u"wso2das-3.0.1"_s || isDas31Or32)
+    const bool isDas310Or320 =
+        m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
+    if (m_productId == u"wso2das-3.0.1"_s || isDas310Or320)
         file(u"carbon.xml"_s).chop(1); // In these versions, the file has no final line break.
     const bool isApiManager = m_productId.startsWith("wso2am-"_L1);
     if (isApiManager)
         file(u"datasources/stats-datasources.xml"_s) = dataSourceFile("WSO2AM_STATS_DB");
     if (isApiManager || m_productId.startsWith("wso2is-"_L1))
         file(u"datasources/geolocation-datasources.xml"_s) = dataSourceFile("GEO_LOCATION_DATA");
-    if (m_isEnterpriseIntegrator || isDas31Or32 || m_productId == u"wso2esb-analytics-5.0.0"_s) {
+    if (m_isEnterpriseIntegrator || isDas310Or320 || m_productId == u"wso2esb-analytics-5.0.0"_s) {
         const QByteArray tasksConfigXml = "<!-- Stand-in, not a product file. -->\n"
                                           "<tasks-configuration>\n"
                                           "    <taskServerMode>AUTO</taskServerMode>\n"
@@ -198,9 +200,8 @@ void StandInPack::copySamplePack()
     }
 }
 
-/// Adapts the analytics storage configuration to the product version. Only DAS 3.0.0 has a
-/// datasource for index data and an index staging store. DAS 3.1.0 adds the record store
-/// EVENT_STORE_WO.
+/// Adapts the sample's storage configuration to products after DAS 3.0.0. Removes the storage for
+/// search indexes and, for products after DAS 3.0.x, adds the record store EVENT_STORE_WO.
 void StandInPack::adaptRecordStores()
 {
     if (m_productId == u"wso2das-3.0.0"_s)
@@ -252,9 +253,9 @@ void StandInPack::adaptEventProcessorXml()
                              "</mode>\n\n");
 }
 
-/// Adds the start script wso2server.sh, which accepts -dashboardNode in all products after DAS
-/// 3.0.0. From Enterprise Integrator 6.2.0 on, the script overwrites the variables that
-/// load-spark-env-vars.sh sets (facts: spark, link options).
+/// Adds the start script wso2server.sh, adapted to the product version. For example, the script of
+/// Enterprise Integrator 6.2.0 and later overwrites the environment variables from
+/// load-spark-env-vars.sh (facts: spark, link options).
 void StandInPack::addStartScript()
 {
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
@@ -285,8 +286,8 @@ void StandInPack::addStartScript()
     add(folder + u"wso2server.sh"_s, launcher, 0755);
 }
 
-/// Adds the files that an Enterprise Integrator pack has outside its analytics folder:
-/// configuration files with the same names as the analytics files, and a second version.txt.
+/// Adds Enterprise Integrator's top-level configuration files, which have the same names as those
+/// of its analytics server. Also adds the analytics server's own version.txt.
 void StandInPack::addEnterpriseIntegratorFiles()
 {
     for (const QString &name : {u"carbon.xml"_s, u"registry.xml"_s, u"user-mgt.xml"_s,

@@ -6,11 +6,11 @@
 
 namespace das::test {
 
-/// A small substitute for the product pack of any supported version.
+/// A small imitation of the product pack (the zip from WSO2) of any supported version.
 ///
-/// The contents are those of the built-in sample pack, changed according to the documented
-/// differences of the version (facts: versions, components). The class is independent of DAS
-/// Setup's product profiles, so tests can use it to verify those profiles.
+/// It starts from the built-in sample files and applies the documented differences of that version
+/// (facts: versions, components). It does not use DAS Setup's own product descriptions
+/// (ProductProfile), so tests can use it to verify them.
 class StandInPack final : public PackSource {
 public:
     explicit StandInPack(const QString &productId);

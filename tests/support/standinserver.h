@@ -8,9 +8,9 @@
 
 namespace das::test {
 
-/// A process that looks like the running server of an installation folder. It has the server's
-/// command line and a wso2carbon.pid of 100 bytes (facts: launcher, process id). The destructor
-/// kills the process.
+/// A dummy process that looks like a running WSO2 server. The destructor kills the process. Like a
+/// real server, it has -Dcarbon.home in its command line and a 100-byte PID file named
+/// wso2carbon.pid (facts: launcher, process id).
 class StandInServer {
 public:
     /// `socket` is an optional socket descriptor that the process inherits.
@@ -25,7 +25,8 @@ public:
                                     QStringLiteral("-Dcarbon.home=") + home} +
                             options);
         const QByteArray pidLine = QByteArray::number(m_process.processId()) + '\n';
-        // Wait for output, because QProcess reports the start before Linux shows the command line.
+        // Wait for the first output, because the new command line may not be visible in /proc yet
+        // when QProcess reports that the process has started.
         if (!m_process.waitForReadyRead() ||
             !writeFile(home + QStringLiteral("/wso2carbon.pid"),
                        pidLine.leftJustified(kPidFileSize, '\0'), kPublicFileMode))

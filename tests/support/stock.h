@@ -12,11 +12,8 @@ inline constexpr char kNoUnpackedPacksMessage[] =
 /// otherwise ../shared/stock beside the checkout. Returns an empty string if it does not exist.
 QString unpackedPacksFolder();
 
-/// Returns the names of the unpacked product packs in unpackedPacksFolder(), such as
-/// "wso2das-3.0.0".
-///
-/// Without that folder the list is empty. The function then logs that the calling test leaves out
-/// some cases, so that packaging/skipped.sh lists the test.
+/// Returns the names of the unpacked WSO2 products that are available to tests, such as
+/// "wso2das-3.0.0". If their folder is missing, logs "Skipped in part" and returns an empty list.
 QStringList unpackedPackNames();
 
 /// Returns the absolute path of the project's `tests` folder.

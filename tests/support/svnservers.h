@@ -8,9 +8,9 @@ namespace das::test {
 
 /// Runs svnserve and Apache with mod_dav_svn on 127.0.0.1. Both serve the same repositories:
 ///
-/// - "repo" has the folders das, used (with a tenant folder), secret and elsewhere. The user
-/// "writer" can write everywhere, "reader" can read everything except secret, and "elsewhere" can
-/// write only to elsewhere. All users have the password that is passed to the constructor.
+/// - "repo" has the folders "das", "used" (not empty), "secret" and "elsewhere". The user "writer"
+///   can write everywhere, "reader" can read everything except "secret", and the user "elsewhere"
+///   can write only to the folder "elsewhere". The constructor sets the password of all users.
 /// - "open" allows anonymous reads and writes.
 /// - "readable" allows anonymous reads; only users can write.
 class SvnServers {
@@ -37,7 +37,8 @@ public:
     QString caCertificateFile() const { return m_apache.path(QStringLiteral("ca.pem")); }
     /// Returns the certificate's SHA-256 fingerprint in the format of openssl: "AB:CD:...".
     QString sha256(Certificate certificate) const;
-    /// Returns the number of requests on the port of `certificate`, or -1 if the log is unreadable.
+    /// Returns the number of HTTPS requests to the port that uses `certificate`. Returns -1 if
+    /// Apache's log is unreadable.
     qsizetype requestCount(Certificate certificate) const;
     /// Returns an empty folder that clients can use as HOME.
     QString home() const;

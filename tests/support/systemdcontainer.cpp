@@ -51,11 +51,11 @@ bool SystemdContainer::prepare()
 
 bool SystemdContainer::boot()
 {
-    // Give the container its own cgroup, because systemd creates its cgroups below the one in which
-    // it starts.
-    const QString controlGroup =
+    // Start the container in its own cgroup, so that the cgroups that systemd creates stay separate
+    // from those of the host.
+    const QString cgroupFolder =
         m_folder.filePath(u"groups/"_s + QFileInfo(m_folder.path()).fileName());
-    if (!QDir().mkpath(controlGroup))
+    if (!QDir().mkpath(cgroupFolder))
         return false;
     m_process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
     m_process.setStandardOutputFile(m_folder.filePath(u"console"_s));
@@ -63,14 +63,14 @@ bool SystemdContainer::boot()
     m_process.start(u"sh"_s, {u"-c"_s,
                               u"echo $$ >\"$1/cgroup.procs\" && exec unshare --mount --pid --fork "
                               "--kill-child --net --uts --ipc --cgroup sh \"$2\" \"$3\""_s,
-                              u"sh"_s, controlGroup,
+                              u"sh"_s, cgroupFolder,
                               testFolder() + u"/support/systemdcontainer.sh"_s, m_folder.path()});
-    const QString parent = QString::number(m_process.processId());
+    const QString unsharePid = QString::number(m_process.processId());
     return QTest::qWaitFor(
         [&] {
             m_systemdPid =
                 QString::fromLatin1(
-                    readFile(u"/proc/%1/task/%1/children"_s.arg(parent)).value_or(QByteArray()))
+                    readFile(u"/proc/%1/task/%1/children"_s.arg(unsharePid)).value_or(QByteArray()))
                     .trimmed();
             return run({u"systemctl"_s, u"is-system-running"_s}) == "running\n"_L1;
         },
@@ -84,11 +84,11 @@ void SystemdContainer::powerOff()
     m_process.waitForFinished();
     m_systemdPid.clear();
     // Remove the remaining control groups, or the next boot would reuse them.
-    for (const QFileInfo &controlGroup :
+    for (const QFileInfo &cgroupFolder :
          QDir(m_folder.filePath(u"groups"_s))
              .entryInfoList({QFileInfo(m_folder.path()).fileName()}, QDir::Dirs))
         QProcess::execute(u"find"_s,
-                          {controlGroup.filePath(), u"-depth"_s, u"-type"_s, u"d"_s, u"-delete"_s});
+                          {cgroupFolder.filePath(), u"-depth"_s, u"-type"_s, u"d"_s, u"-delete"_s});
 }
 
 QString SystemdContainer::run(const QStringList &command, int *exitCode) const

@@ -51,21 +51,21 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
                     const QString &straceFault)
 {
-    const QTemporaryDir folder; // The trace contains passwords, so it gets a separate folder.
-    const QString trace = folder.filePath(u"trace"_s);
+    const QTemporaryDir folder; // Keeps the strace log, which contains passwords, private.
+    const QString tracePath = folder.filePath(u"trace"_s);
     QStringList straceCommand{
         u"-c"_s, u"umask 0; exec \"$@\""_s,
         u"sh"_s, u"strace"_s,
         u"-f"_s, u"-qq"_s,
         u"-v"_s, u"-y"_s,
         u"-s"_s, u"1000000"_s,
-        u"-o"_s, trace,
+        u"-o"_s, tracePath,
         u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,rename"_s};
     if (!straceFault.isEmpty())
         straceCommand += {u"-e"_s, u"inject="_s + straceFault};
     QProcess process;
     QProcessEnvironment tracedEnvironment = environment;
-    // LeakSanitizer needs to trace the process, which conflicts with strace.
+    // Disable LeakSanitizer, because it does not work in a process that runs under strace.
     tracedEnvironment.insert(u"ASAN_OPTIONS"_s, u"detect_leaks=0"_s);
     process.setProcessEnvironment(tracedEnvironment);
     process.setWorkingDirectory(workingFolder);
@@ -78,7 +78,7 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
                                                                 : 128 + process.exitCode();
     run.out = process.readAllStandardOutput();
     run.err = process.readAllStandardError();
-    QFile file(trace);
+    QFile file(tracePath);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("strace has written nothing: %s", run.err.constData());
     parseTrace(file.readAll(), run);

@@ -5,8 +5,8 @@
 
 namespace das::test {
 
-/// The behaviour of a program and its child processes, as recorded by strace. The umask is 0, so
-/// new files get exactly the permissions that the program requests.
+/// The result of running a program and its child processes under strace. The program runs with
+/// umask 0, so new files get exactly the permissions that it requests.
 struct TracedRun {
     int exitCode = -1; ///< 128 plus the signal number if the program was killed; -1 on timeout.
     QByteArray out;

@@ -33,7 +33,7 @@ struct XmlPathStep {
     QString name;
     QString key;
     QString value;
-    bool predicateTestsAttribute = false;
+    bool isAttributePredicate = false;
     bool selectsAttribute = false;
 };
 
@@ -62,8 +62,8 @@ bool matches(const QDomElement &element, const XmlPathStep &step)
         return false;
     if (step.key.isEmpty())
         return true;
-    return step.predicateTestsAttribute ? element.attribute(step.key) == step.value
-                                        : element.firstChildElement(step.key).text() == step.value;
+    return step.isAttributePredicate ? element.attribute(step.key) == step.value
+                                     : element.firstChildElement(step.key).text() == step.value;
 }
 
 QList<QDomNode> matchingChildren(const QDomNode &domNode, const XmlPathStep &step)
@@ -181,7 +181,7 @@ Result<QStringList> javaArguments(const QByteArray &launcher)
     return QString::fromUtf8(*output).split(u'\n', Qt::SkipEmptyParts);
 }
 
-Result<QStringList> launcherValues(const QByteArray &launcher, const QString &option)
+Result<QStringList> launcherOptionValues(const QByteArray &launcher, const QString &option)
 {
     const Result<QStringList> arguments = javaArguments(launcher);
     if (!arguments)
@@ -223,7 +223,7 @@ Result<QList<ExpectedValue>> readValueTable(const QString &name)
 Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const QString &place)
 {
     if (file.endsWith(u".sh"_s))
-        return launcherValues(bytes, place);
+        return launcherOptionValues(bytes, place);
     if (!file.endsWith(u".xml"_s)) {
         const QMap<QString, QString> entries = parseProperties(bytes);
         return entries.contains(place) ? QStringList{entries.value(place)} : QStringList();

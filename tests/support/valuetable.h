@@ -9,28 +9,30 @@
 
 namespace das::test {
 
-/// An expected setting in the generated configuration files. It is read from one line of a table in
-/// tests/data/values, in the format "NODES | FILE | PLACE | VALUES".
+/// A setting that a test expects in a generated configuration file. Each instance is one row of a
+/// table in tests/data/values.
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    /// The path relative to the installation folder. It names a folder if `place` is
-    /// kChangedFilesMarker.
+    /// The path of the configuration file, relative to the installation folder. In a "(changed
+    /// files)" row, which lists file names, this is the path of their folder.
     QString file;
-    /// The XML path, property key or Java option to look up (see valuesAt()), or
-    /// kChangedFilesMarker.
+    /// The XML path, property key or Java option to look up. The special value "(changed files)"
+    /// marks a row that lists file names.
     QString place;
     QStringList values;
-    QString where; ///< The source of the line for failure messages, such as "table.txt:12".
+    QString where; ///< The row's location for failure messages, such as "table.txt:12".
 };
 
-/// Marks a row of an expected-values table that lists file names instead of configuration values.
-/// The node bundle must contain these files in the folder that the row names.
+/// Marks a table row that lists the names of the files that are expected to change in a folder,
+/// instead of configuration values.
 inline constexpr QStringView kChangedFilesMarker = u"(changed files)";
 
-/// Reads tests/data/values/NAME.txt. Fails if it is unreadable or a line lacks four columns.
+/// Reads the expected settings from tests/data/values/NAME.txt. Fails if the file is unreadable or
+/// a row is malformed.
 ///
-/// Lines that start with "#" are comments. VALUES has one value for each match of PLACE, separated
-/// by " ; ". The value "(none)" means that PLACE must not match.
+/// Each row has the format "NODES | FILE | PLACE | VALUES", where PLACE is an XML path, a property
+/// key or a Java option. Values are separated by " ; ", and "(none)" means that the setting must be
+/// absent. Lines that start with "#" are comments.
 Result<QList<ExpectedValue>> readValueTable(const QString &name);
 
 /// Returns all values at `place` in a file, using parsers that are independent of the program.

@@ -82,7 +82,8 @@ QString textOf(const QWidget &widget)
     return {};
 }
 
-/// Returns whether `widget` is part of a CommandBlock. Shell commands are not translated.
+/// Returns whether `widget` is inside a widget that displays shell commands. Such text is not
+/// translated.
 bool isInCommandBlock(const QWidget &widget)
 {
     const QWidget *parent = widget.parentWidget();

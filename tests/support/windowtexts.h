@@ -10,7 +10,7 @@ namespace das::test {
 /// A text that is visible in a window or exposed to screen readers.
 struct WindowText {
     QString text;
-    QString place; ///< The widget's class and object name, and the kind of text, for messages.
+    QString place; ///< Identifies the widget and its property in failure messages.
 };
 
 /// Returns the texts, tool tips and accessible names of all visible widgets in `window`. The text

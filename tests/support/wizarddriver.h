@@ -42,7 +42,8 @@ public:
     QStringList confirmations; ///< The texts of the questions that were asked with confirm().
 };
 
-/// Redirects the program's settings and data to a temporary folder. Create this object first.
+/// Redirects the program's settings and data to a temporary folder. Create this object before any
+/// code reads the settings.
 class PrivateSettings {
 public:
     PrivateSettings();

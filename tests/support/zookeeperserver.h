@@ -11,8 +11,8 @@ namespace das::test {
 /// Runs one ZooKeeper server from Debian's package.
 class ZooKeeperServer {
 public:
-    /// The settings of one quorum member. A plan has one client port for all members, so each
-    /// member listens on a different address: 127.0.0.1, 127.0.0.2 and so on.
+    /// The settings of one server in a ZooKeeper ensemble. All servers use the same client port, so
+    /// each listens on its own address: 127.0.0.1, 127.0.0.2 and so on.
     struct Member {
         int id = 1;
         int port = 0;
