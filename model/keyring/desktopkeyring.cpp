@@ -44,10 +44,9 @@ KeyringReply::Kind replyKindForError(QKeychain::Error error)
     return KeyringReply::NoKeyring;
 }
 
-/// Starts `job` and calls `onReply` once, with the result or after `timeout`. `extractPassword`
-/// gets the password from a successful job.
+/// Starts a QtKeychain job and calls `onReply` exactly once, when the job finishes or times out.
 ///
-/// A finished job deletes itself. A job that never finishes is not deleted, because the keyring
+/// A finished job deletes itself. An unfinished job is deliberately leaked, because the keyring
 /// service may still reply to it.
 template <typename Job, typename PasswordExtractor>
 void startKeychainJob(std::unique_ptr<Job> job, const QString &key,

@@ -23,8 +23,8 @@ QString databaseKeyringKey(DatabaseConnection connection, const QString &url, co
         connection.host = parsedUrl->host;
         connection.port = parsedUrl->port.toInt();
     }
-    // On Oracle, each database is a separate user (schema). If the plan does not specify a user
-    // name, all of those users share one password, which is stored under the user name "*".
+    // On Oracle, each database is a separate user. If the plan names no user, all these users share
+    // one password, so the keyring key contains "*" instead of a user name.
     const bool isKeyForAllUsers = user.isEmpty() && connection.type->usesUserAsDatabase;
     if (connection.host.isEmpty() || (user.isEmpty() && !isKeyForAllUsers))
         return {};

@@ -4,11 +4,11 @@
 
 namespace das {
 
-/// Returns the keyring key for the plan's password `name` (see plan/secrets.h).
+/// Returns the key under which the keyring stores a password, such as
+/// "mysql://das@db.example.com:3306". `name` is one of the password names in plan/secrets.h.
 ///
-/// The key contains the server and the user, so that a cluster never gets the password of another
-/// cluster: "KIND://das@db.example.com:3306" or "svn das http://svn.example.com/das". Returns an
-/// empty string if the plan lacks the server or the user.
+/// The key contains the server and the user, so that different clusters do not share passwords by
+/// accident. Returns an empty string if the plan lacks the server or the user.
 QString keyringKey(const ClusterPlan &plan, const QString &name);
 
 /// Returns the names of all passwords that the plan may need from the keyring.
