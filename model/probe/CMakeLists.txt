@@ -57,13 +57,13 @@ add_library(das_probe STATIC
     svn/svntunnel.cpp
     svn/svnurl.cpp
 )
-# libsvn_subr is linked by name, because its pkg-config file requires development packages that we do not need.
+# libsvn_subr is linked without pkg-config, because its .pc file requires development packages that we do not need.
 target_link_libraries(das_probe PUBLIC das_model PRIVATE das_options das_wire das_zookeeper
                       Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
 target_precompile_headers(das_probe PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
 
-# The helpers are installed in a private folder. The programs find it by a relative path, which is the same in the build tree.
+# Helper programs such as das-sql are installed in libexec. The build tree mirrors that layout, so one relative path works in both.
 set(helper_install_dir ${CMAKE_INSTALL_LIBEXECDIR}/das-setup)
 file(RELATIVE_PATH helper_relative_dir ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBEXECDIR}/das-setup)
 cmake_path(SET helper_build_dir NORMALIZE ${PROJECT_BINARY_DIR}/app/${helper_relative_dir})

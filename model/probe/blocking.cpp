@@ -19,7 +19,7 @@ constexpr qsizetype kMaxParallelCalls = 128;
 
 } // namespace
 
-Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
+Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
                           const std::function<void(const QByteArray &line)> &onOutputLine)
 {
     QProcess process;

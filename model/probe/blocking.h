@@ -1,8 +1,7 @@
 #pragma once
 
 /// \file
-/// Helps the connection tests to run external programs and blocking library calls within their time
-/// budget, and in parallel.
+/// Utilities that run external programs and blocking library calls with a timeout or in parallel.
 
 #include "probe/probe.h"
 #include "support/result.h"
@@ -17,7 +16,7 @@
 namespace das {
 
 /// A helper program to run, with its arguments, standard input and environment.
-struct ProgramCall {
+struct ProgramInvocation {
     QString program;
     QStringList arguments;
     QByteArray input;
@@ -26,18 +25,18 @@ struct ProgramCall {
 
 /// Runs a program and passes each line of its standard output to `onOutputLine`.
 ///
-/// Standard input stays open while the program runs. If the time budget expires or `run` is
-/// cancelled, the program is killed and the call succeeds. Fails if the program cannot be started,
-/// crashes or exits with an error.
-Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
+/// Fails if the program cannot be started, crashes or exits with an error. A timeout or
+/// cancellation kills the program, but does not count as a failure. Standard input stays open
+/// while the program runs.
+Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
                           const std::function<void(const QByteArray &line)> &onOutputLine);
 
 /// Calls `function` for each index from 0 to `count` - 1 in parallel threads, and returns when all
 /// calls have finished.
 void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function);
 
-/// Interrupts a blocking library call. Calls `interrupt` from another thread when the time budget
-/// of the run expires or the run is cancelled, unless the watchdog is destroyed first.
+/// Interrupts a blocking library call when a connection test times out or is cancelled. The
+/// `interrupt` callback runs in another thread. Destroying the watchdog disarms it.
 class Watchdog {
 public:
     Watchdog(const ProbeRun &run, std::function<void()> interrupt)

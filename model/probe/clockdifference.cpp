@@ -28,7 +28,7 @@ CheckResult checkClockDifference(const QString &server, const QDateTime &serverT
     CheckResult result;
     result.facts.insert(u"differenceMs"_s, clockDifferenceMs);
     const QString differenceText =
-        secondsText(std::chrono::milliseconds(std::abs(clockDifferenceMs)));
+        formatSeconds(std::chrono::milliseconds(std::abs(clockDifferenceMs)));
     if (std::abs(clockDifferenceMs) <= kToleratedClockSkewMs) {
         result.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
         return result;

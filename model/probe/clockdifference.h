@@ -11,8 +11,8 @@ namespace das {
 /// Compares a server's clock with this computer's, and warns if they differ by more than a second.
 /// The nodes, HBase and the databases need synchronized clocks (facts: clustering, clocks).
 ///
-/// `serverTimeResolution` is the precision of `serverTime`. The value "differenceMs" in
-/// CheckResult::facts is positive if the server is ahead.
+/// `serverTimeResolution` is the precision of `serverTime`. The result includes the difference as
+/// "differenceMs", which is positive if the server is ahead.
 CheckResult checkClockDifference(const QString &server, const QDateTime &serverTime,
                                  const QDateTime &localTime,
                                  std::chrono::milliseconds serverTimeResolution);

@@ -29,7 +29,7 @@ Result<QHostInfo> lookUpHost(const QString &nameOrAddress, const ProbeRun &run)
         }))
         return future.get();
     return fail(Text::tr("the name server did not respond for %1 within %2")
-                    .arg(nameOrAddress, secondsText(run.budget())));
+                    .arg(nameOrAddress, formatSeconds(run.budget())));
 }
 
 tl::unexpected<Error> ipv6OnlyError(const QString &host)
@@ -79,7 +79,7 @@ Result<QString> addressOf(const QString &host, const ProbeRun &run)
     });
 }
 
-QString hostPort(const QString &host, int port)
+QString formatHostAndPort(const QString &host, int port)
 {
     return (host.contains(u':') ? u'[' + host + u']' : host) + u':' + QString::number(port);
 }

@@ -17,12 +17,11 @@ Result<QStringList> resolveName(const QString &name, const ProbeRun &run);
 /// budget expires.
 Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run);
 
-/// Returns the IPv4 address that the nodes will use for `host`: the host itself if it is an
-/// address, else its address in the plan, else the result of the resolver. Fails if there is no
-/// IPv4 address or the time budget expires.
+/// Returns the IPv4 address that the nodes will use for `host`. An address given in the plan takes
+/// precedence over a DNS lookup. Fails on a timeout or if the host has no IPv4 address.
 Result<QString> addressOf(const QString &host, const ProbeRun &run);
 
 /// Returns "host:port", with brackets around an IPv6 address.
-QString hostPort(const QString &host, int port);
+QString formatHostAndPort(const QString &host, int port);
 
 } // namespace das

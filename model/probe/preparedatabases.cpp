@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Reads from the product pack every variant of the table scripts that the plan's database servers
-/// may need. Fails if the pack cannot be read.
+/// Reads the SQL scripts that create the tables from the product pack (the DAS zip file). Fails if
+/// the pack cannot be read.
 Result<TableScripts> readTableScripts(const ClusterWork &work)
 {
     // A plan without a product pack describes nodes that are already installed. Their tables exist,
@@ -76,12 +76,12 @@ RolloutPreparation databasePreparation(const ClusterWork &work)
         const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);
         if (!preparationResult)
             return tl::unexpected(preparationResult.error());
-        if (const QList<ClusterPlan> serversForAdministrator =
+        if (const QList<ClusterPlan> manuallyPreparedServers =
                 serversNeedingAdministrator(work.plan);
-            !serversForAdministrator.isEmpty())
+            !manuallyPreparedServers.isEmpty())
             return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
                                  "the bundles. Then deploy again without creating databases")
-                            .arg(serversForAdministrator.first().connection().type->title,
+                            .arg(manuallyPreparedServers.first().connection().type->title,
                                  kDatabasesScript));
         return preparationResult->initialized.isEmpty()
                    ? QString()

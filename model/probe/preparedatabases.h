@@ -13,18 +13,18 @@ struct PreparedDatabases {
     QStringList initialized;
 };
 
-/// Returns the database servers on which an administrator must create the databases, because DAS
-/// Setup cannot. Each server is given as a copy of the plan that contains only that server.
+/// Returns the database servers on which DAS Setup cannot create databases, so that an
+/// administrator must do it. Each list entry is a copy of the plan with only that one server.
 QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan);
 
-/// Creates the missing databases of the plan, and runs the table scripts of the product pack in the
-/// databases that have no tables. Skips serversNeedingAdministrator(). Fails if the pack cannot be
+/// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
+/// servers on which only an administrator can do this. Fails if the product's zip file cannot be
 /// read, a database operation fails or the call is cancelled.
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
                                            const CancelCheck &isCancelled = {});
 
-/// Returns a deployment step that calls prepareDatabases(). The step also fails if an administrator
-/// must create some of the databases.
+/// Returns a deployment step that creates the missing databases and tables. The step fails if that
+/// fails, or if some databases can only be created by an administrator.
 RolloutPreparation databasePreparation(const ClusterWork &work);
 
 } // namespace das

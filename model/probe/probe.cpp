@@ -121,7 +121,7 @@ QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
     return hosts;
 }
 
-QString secondsText(std::chrono::milliseconds time)
+QString formatSeconds(std::chrono::milliseconds time)
 {
     return Text::tr("%1 s").arg(QLocale().toString(double(time.count()) / 1000, 'g', 3));
 }

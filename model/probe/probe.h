@@ -31,8 +31,7 @@ QString probeStatusName(ProbeStatus status);
 /// The name of the connection test for database servers of every type.
 inline constexpr QLatin1StringView kDatabaseProbe{"databases"};
 
-/// The result of one check of a connection test. Title, summary and hint are translated, and no
-/// text contains a password.
+/// The result of one check of a connection test, ready for display. It never contains a password.
 struct ProbeReport {
     /// The name of the connection test, such as "hbase".
     QString probe;
@@ -42,7 +41,7 @@ struct ProbeReport {
     QString title;
     /// The server or host name that was tested, such as "192.0.2.53:3306".
     QString target;
-    /// The key of the plan setting that names the target, such as "eventStore/hdfs".
+    /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
     QString where;
     ProbeStatus status = ProbeStatus::Skipped;
     /// One sentence that describes the result.
@@ -54,8 +53,7 @@ struct ProbeReport {
     std::chrono::milliseconds duration{};
 };
 
-/// The outcome of a check, before it is reported. The members have the same meaning as in
-/// ProbeReport.
+/// The status, message, advice and machine-readable details that one check produces.
 struct CheckResult {
     ProbeStatus status = ProbeStatus::Passed;
     QString summary;
@@ -88,7 +86,7 @@ struct ProbeTask {
     QString probe;
     /// The server (host:port) or host name to test.
     QString target;
-    /// The key of the plan setting that names the tested server, such as "eventStore/hdfs".
+    /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
     QString where;
     /// The checks of the task, in the order in which they are performed.
     QList<ProbeCheck> checks;
@@ -108,8 +106,8 @@ struct ProbeInput {
     Secrets secrets;
 };
 
-/// One kind of connection test, such as that for HBase. To add one, declare its factory function in
-/// probecatalog.h and list it in probeCatalog().
+/// One kind of connection test, such as the HBase test. To add a new kind, declare a factory
+/// function in probecatalog.h and add it to the list in probeCatalog().
 struct Probe {
     /// The name that `das-setup probe --only` accepts, such as "hbase".
     QString name;
@@ -119,8 +117,8 @@ struct Probe {
     QList<ProbeTask> (*tasks)(const ProbeInput &input) = nullptr;
 };
 
-/// The context of one running connection test task. It tracks the time budget and cancellation, and
-/// forwards the results of the checks to a callback. Use it only in the thread that runs the task.
+/// Tracks the timeout and cancellation of one running connection test, and passes the test's
+/// results to a callback. Use it only in the thread that runs the test.
 class ProbeRun {
 public:
     using ReportCallback = std::function<void(const ProbeReport &)>;
@@ -129,9 +127,9 @@ public:
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
              CancelCheck isCancelled = {});
 
-    /// Returns a child run with a separate time budget, for limiting the duration of single steps.
-    /// The child discards its reports, is cancelled together with this run, and must not outlive
-    /// it.
+    /// Returns a child ProbeRun with its own timeout, to limit the duration of a single step.
+    /// Reports made to the child are discarded. Cancelling the parent cancels the child. The child
+    /// must not outlive the parent.
     ProbeRun subRun(std::chrono::milliseconds budget) const;
 
     std::chrono::milliseconds budget() const { return m_timeBudget; }
@@ -139,9 +137,8 @@ public:
     /// cancelled.
     int remainingMs() const;
     bool isCancelled() const { return m_isCancelled && m_isCancelled(); }
-    /// Calls `waitFor` repeatedly until it returns true. Each call may block for at most
-    /// `timeoutMs` milliseconds. Returns false if the time budget expires or the run is cancelled
-    /// first.
+    /// Polls the callback until it returns true. Each call may block for up to `timeoutMs`. Returns
+    /// false if the connection test times out or is cancelled first.
     bool waitUntil(const std::function<bool(int timeoutMs)> &waitFor) const;
     const ProbeTask &task() const { return m_task; }
 
@@ -169,11 +166,11 @@ private:
     QStringList m_reportedCheckIds;
 };
 
-/// Returns the IP addresses that the plan assigns in its hosts table and to its nodes, keyed by
-/// host name.
+/// Returns all IP addresses given in the plan, keyed by host name. They come from the nodes and
+/// from the plan's list of /etc/hosts entries.
 QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan);
 
 /// Formats a duration in seconds for display, such as "1.5 s".
-QString secondsText(std::chrono::milliseconds time);
+QString formatSeconds(std::chrono::milliseconds time);
 
 } // namespace das

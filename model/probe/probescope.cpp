@@ -7,14 +7,15 @@ namespace das {
 
 namespace {
 
-/// Returns the plan's host addresses whose host name occurs in one of `hostNamesOrUrls`, keyed by
-/// host name.
+/// Returns the IP addresses that the plan gives for the hosts mentioned in `hostNamesOrUrls`. The
+/// result is keyed by host name.
 QMap<QString, QString> plannedAddressesUsedIn(const QStringList &hostNamesOrUrls,
                                               const ClusterPlan &plan)
 {
-    const QString searchedText = hostNamesOrUrls.join(u' ');
+    const QString joinedHostsAndUrls = hostNamesOrUrls.join(u' ');
     QMap<QString, QString> addresses = plannedHostAddresses(plan);
-    addresses.removeIf([&searchedText](auto entry) { return !searchedText.contains(entry.key()); });
+    addresses.removeIf(
+        [&joinedHostsAndUrls](auto entry) { return !joinedHostsAndUrls.contains(entry.key()); });
     return addresses;
 }
 
@@ -24,17 +25,17 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     scope.plan.connections = input.plan.connections;
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
-    // Copies only the node settings that the database test depends on: the node's local registry
-    // database, and the node's roles, which determine how many connections it opens.
+    // Copies only the node settings that affect the database test: the node's own database, and
+    // the node's roles, which determine the number of connections.
     for (const NodePlan &node : input.plan.nodes) {
-        NodePlan nodeWithDatabaseSettings;
-        nodeWithDatabaseSettings.id = node.id;
-        nodeWithDatabaseSettings.roles = node.roles;
-        nodeWithDatabaseSettings.database = node.database;
-        nodeWithDatabaseSettings.databaseUser = node.databaseUser;
-        nodeWithDatabaseSettings.databaseSchema = node.databaseSchema;
-        nodeWithDatabaseSettings.databaseUrl = node.databaseUrl;
-        scope.plan.nodes.append(nodeWithDatabaseSettings);
+        NodePlan reducedNode;
+        reducedNode.id = node.id;
+        reducedNode.roles = node.roles;
+        reducedNode.database = node.database;
+        reducedNode.databaseUser = node.databaseUser;
+        reducedNode.databaseSchema = node.databaseSchema;
+        reducedNode.databaseUrl = node.databaseUrl;
+        scope.plan.nodes.append(reducedNode);
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
@@ -44,8 +45,8 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the plan settings on which the ZooKeeper, HBase and HDFS tests depend. The plan's whole
-/// hosts table is included, because these servers may refer the test to any other host.
+/// Returns the plan settings that affect the ZooKeeper, HBase and HDFS tests. All host entries are
+/// included, because these servers can redirect a client to any other host.
 ProbeScope hadoopTestScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Determines which parts of a plan each connection test depends on. The wizard uses this to mark
-/// test results as outdated after an edit.
+/// Determines which settings each connection test depends on, so that the wizard can mark a test
+/// result as outdated when the user changes one of those settings.
 
 #include "probe/probe.h"
 
@@ -23,8 +23,8 @@ struct ProbeScope {
 /// Returns all of them for an unknown name.
 ProbeScope probeScope(const QString &probe, const ProbeInput &input);
 
-/// Returns the name of the first password that the connection test needs and `input` lacks, such as
-/// kDatabasePasswordName. Returns an empty string if no password is missing.
+/// Returns the name of the first password that the given connection test needs but that has not
+/// been provided. Returns an empty string if no password is missing.
 QString firstMissingPasswordName(const QString &probe, const ProbeInput &input);
 
 } // namespace das

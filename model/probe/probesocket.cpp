@@ -34,10 +34,10 @@ SocketFailure toSocketFailure(QAbstractSocket::SocketError error)
     }
 }
 
-/// Returns whether a waitFor...() call of the socket ended with a timeout rather than a real error.
-/// An unset error code also counts as a timeout, because Qt sets none when only TLS protocol data
-/// arrived (or, in Qt 6.8, on a busy computer).
-bool isTimeoutWithoutError(const QAbstractSocket &socket)
+/// Returns true if a waitFor...() call merely timed out. UnknownSocketError also counts as a
+/// timeout, because Qt sets no error code when only TLS protocol data arrived. Qt 6.8 also sets no
+/// code on a busy computer.
+bool hasMerelyTimedOut(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||
            socket.error() == QAbstractSocket::UnknownSocketError;
@@ -132,7 +132,7 @@ bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
 {
     bool hasFailed = false;
     const bool finishedInTime = isDone() || m_run.waitUntil([&](int timeoutMs) {
-        hasFailed = !waitFor(timeoutMs) && !isTimeoutWithoutError(*m_socket);
+        hasFailed = !waitFor(timeoutMs) && !hasMerelyTimedOut(*m_socket);
         return hasFailed || isDone();
     });
     if (finishedInTime && !hasFailed)
@@ -187,12 +187,12 @@ void ProbeSocket::fail(SocketFailure failure)
 
 ProbeFault ProbeSocket::fault(const QString &protocol) const
 {
-    const QString target = hostPort(m_host, m_port);
-    const QString timeoutText = secondsText(m_run.budget());
-    const QString checkNetworkHint =
+    const QString target = formatHostAndPort(m_host, m_port);
+    const QString timeoutText = formatSeconds(m_run.budget());
+    const QString networkHint =
         Text::tr("Check the address %1, the firewall, and whether the host is running")
             .arg(m_address);
-    const QString checkServerLoadHint =
+    const QString serverLoadHint =
         Text::tr("Check the port and the load of the server, or allow more time for the test");
     switch (m_failure) {
     case SocketFailure::None:
@@ -206,17 +206,16 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
             Text::tr(
                 "Check the port, and whether the server is running and listens on that address")};
     case SocketFailure::Filtered:
-        return {Text::tr("%1 did not respond within %2").arg(target, timeoutText),
-                checkNetworkHint};
+        return {Text::tr("%1 did not respond within %2").arg(target, timeoutText), networkHint};
     case SocketFailure::Unreachable:
-        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), checkNetworkHint};
+        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), networkHint};
     case SocketFailure::Silent:
         return {Text::tr("%1 accepts the connection, but does not respond within %2")
                     .arg(target, timeoutText),
-                checkServerLoadHint};
+                serverLoadHint};
     case SocketFailure::Slow:
         return {Text::tr("%1 is too slow: not finished within %2").arg(target, timeoutText),
-                checkServerLoadHint};
+                serverLoadHint};
     case SocketFailure::Closed:
         return {
             Text::tr("%1 closes the connection before the %2 handshake").arg(target, protocol),

@@ -27,8 +27,8 @@ enum class SocketFailure : quint8 {
     Other,
 };
 
-/// A blocking TCP client whose calls end when the time budget of the ProbeRun expires. After a
-/// failed call, failure() and fault() give the cause.
+/// A blocking TCP client. All calls give up when the connection test times out. After a failed
+/// call, failure() returns the error code and fault() returns the error message.
 class ProbeSocket {
 public:
     /// `supportsTls` must be true if startTls() will be called.
@@ -57,16 +57,16 @@ public:
     bool hasBytes();
 
     SocketFailure failure() const { return m_failure; }
-    /// Returns the user-facing description of failure(). `protocol` names the expected protocol,
-    /// such as "ZooKeeper".
+    /// Returns the error message and hint for the last failed call. `protocol` is the name of the
+    /// expected protocol, such as "ZooKeeper".
     ProbeFault fault(const QString &protocol) const;
     /// Returns the IP address that the host name resolved to in connectToHost().
     QString address() const { return m_address; }
 
 private:
     bool waitForBytes();
-    /// Calls `waitFor`, a waiting function of the socket, until `isDone` returns true. Returns
-    /// false and records the failure on a socket error or a timeout.
+    /// Waits until the condition `isDone` is true, by repeatedly calling the blocking callback
+    /// `waitFor`. On a socket error or a timeout, records the failure and returns false.
     bool waitUntil(const std::function<bool()> &isDone,
                    const std::function<bool(int timeoutMs)> &waitFor, SocketFailure timeoutFailure);
     void fail(SocketFailure failure);
@@ -81,8 +81,8 @@ private:
     std::unique_ptr<QTcpSocket> m_socket;
 };
 
-/// Describes an unexpected response for an error message. Names the protocol if it is HTTP, TLS,
-/// SSH or Subversion, and otherwise quotes the start of `bytes` if it is printable.
+/// Describes an unexpected server response for an error message. Recognises HTTP, TLS, SSH and
+/// Subversion. For other printable responses, quotes the first bytes.
 QString describeUnexpectedResponse(const QByteArray &bytes, const ProbeRun &run);
 
 } // namespace das

@@ -80,15 +80,15 @@ QString findServerVersion(const QList<ProbeReport> &reports)
     return {};
 }
 
-/// Updates the status mark of an element in the topology diagram if the report is worse than the
-/// current mark. A passed host name test is ignored, because it does not prove a connection.
-void applyReportToElement(ElementState &element, const ProbeReport &worstCheck)
+/// Updates the status icon of a diagram element if the test result is worse than the one shown. A
+/// successful DNS lookup is ignored, because it does not prove that the server is reachable.
+void applyReportToElement(ElementState &element, const ProbeReport &worstTargetReport)
 {
-    const Mark mark = toDiagramMark(worstCheck.status);
-    if (worstCheck.probe == "hosts"_L1 && mark <= Mark::Passed)
+    const Mark mark = toDiagramMark(worstTargetReport.status);
+    if (worstTargetReport.probe == "hosts"_L1 && mark <= Mark::Passed)
         return;
     if (mark > element.mark && mark >= Mark::Warning)
-        element.issue = worstCheck.summary;
+        element.issue = worstTargetReport.summary;
     element.mark = std::max(element.mark, mark);
 }
 
@@ -102,15 +102,16 @@ void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &zooKeep
     const auto failedServerCount = std::ranges::count_if(zooKeeperServers, isDown);
     ElementState &hbaseElement = state.elements[kHBaseBox];
     for (const TestedTarget &member : zooKeeperServers) {
-        ProbeReport worstCheck = *worstReport(member.reports);
+        ProbeReport worstTargetReport = *worstReport(member.reports);
         // Only problems are shown on the HBase box, because a working ZooKeeper server does not
         // prove that HBase works.
-        if (worstCheck.status == ProbeStatus::Passed || worstCheck.status == ProbeStatus::Skipped)
+        if (worstTargetReport.status == ProbeStatus::Passed ||
+            worstTargetReport.status == ProbeStatus::Skipped)
             continue;
-        if (worstCheck.status == ProbeStatus::Failed &&
+        if (worstTargetReport.status == ProbeStatus::Failed &&
             2 * failedServerCount < zooKeeperServers.size())
-            worstCheck.status = ProbeStatus::Warned;
-        applyReportToElement(hbaseElement, worstCheck);
+            worstTargetReport.status = ProbeStatus::Warned;
+        applyReportToElement(hbaseElement, worstTargetReport);
     }
     const bool areAllUnreachable =
         !zooKeeperServers.isEmpty() &&
@@ -118,8 +119,8 @@ void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &zooKeep
     hbaseElement.reachable = hbaseElement.reachable && !areAllUnreachable;
 }
 
-/// Returns the ID of the topology diagram's element that `report` concerns. `nodeIds` contains the
-/// IDs of the node boxes, as nodeBoxIds() returns them.
+/// Returns the ID of the diagram element on which a test result is shown. `nodeIds` holds the
+/// element ID of each node, in plan order.
 QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
                          const QStringList &nodeIds)
 {
@@ -138,15 +139,15 @@ QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
 
 ProbeStatus worstStatus(const QList<ProbeReport> &reports)
 {
-    const ProbeReport *worstCheck = worstReport(reports);
-    return worstCheck == nullptr ? ProbeStatus::Skipped : worstCheck->status;
+    const ProbeReport *worstTargetReport = worstReport(reports);
+    return worstTargetReport == nullptr ? ProbeStatus::Skipped : worstTargetReport->status;
 }
 
 const ProbeReport *worstReport(const QList<ProbeReport> &reports)
 {
-    const auto worstCheck = std::ranges::max_element(
+    const auto worstTargetReport = std::ranges::max_element(
         reports, {}, [](const ProbeReport &report) { return toDiagramMark(report.status); });
-    return worstCheck == reports.end() ? nullptr : &*worstCheck;
+    return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
 }
 
 QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan)
@@ -160,14 +161,14 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
     const QStringList nodeIds = nodeBoxIds(plan);
     QList<TestedTarget> zooKeeperServers;
     for (const TestedTarget &target : groupByTarget(reports)) {
-        const ProbeReport &worstCheck = *worstReport(target.reports);
-        const QString id = diagramElementId(worstCheck, plan, nodeIds);
+        const ProbeReport &worstTargetReport = *worstReport(target.reports);
+        const QString id = diagramElementId(worstTargetReport, plan, nodeIds);
         if (id.isEmpty())
             continue;
         ElementState &element = state.elements[id];
-        applyReportToElement(element, worstCheck);
-        // The host name test only queries DNS and local ports, so its reports must not change
-        // whether a service is shown as reachable, or the version shown.
+        applyReportToElement(element, worstTargetReport);
+        // The "hosts" test checks only DNS and local ports, so it gives no information about a
+        // service's reachability or version.
         if (target.probe == "hosts"_L1)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);

@@ -20,8 +20,8 @@ const ProbeReport *worstReport(const QList<ProbeReport> &reports);
 /// an empty string if there is none.
 QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan);
 
-/// Returns `state` updated with the results of the connection tests: passed and failed connections,
-/// unreachable services, and server versions. An existing issue is only replaced by a worse one.
+/// Adds connection test results to the state of the topology diagram, and returns the new state.
+/// An issue that the diagram already shows is replaced only by a more severe one.
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
                                 const QList<ProbeReport> &reports);
 

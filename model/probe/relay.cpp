@@ -25,7 +25,7 @@ Relay::Relay(ConnectionHandler handler)
         server.listen(QHostAddress::LocalHost);
         QObject::connect(&server, &QTcpServer::newConnection, &server, [&handler, &server] {
             while (QTcpSocket *client = server.nextPendingConnection()) {
-                prepareForForwarding(*client);
+                configureRelaySocket(*client);
                 handler(client);
             }
         });
@@ -51,7 +51,7 @@ void Relay::close(std::chrono::milliseconds delay)
     });
 }
 
-void prepareForForwarding(QTcpSocket &socket)
+void configureRelaySocket(QTcpSocket &socket)
 {
     socket.setProxy(QNetworkProxy::NoProxy);
     socket.setReadBufferSize(kMaxBufferedBytes);

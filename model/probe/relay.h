@@ -38,12 +38,11 @@ private:
     std::unique_ptr<QThread> m_thread;
 };
 
-/// Disables the proxy and limits the read buffer of a socket that will be passed to
+/// Makes a socket bypass the system's proxy settings, and limits its read buffer. Call this before
 /// forwardSocketData().
-void prepareForForwarding(QTcpSocket &socket);
-/// Forwards the data of `sender` to `receiver`, as fast as `receiver` accepts it, until `sender`
-/// disconnects. Aborts `receiver` after more than `maxBytes`. If `transform` is set, its result is
-/// forwarded instead.
+void configureRelaySocket(QTcpSocket &socket);
+/// Forwards data from `sender` to `receiver` until the sender disconnects. Aborts the receiver if
+/// more than `maxBytes` arrive. The optional `transform` callback can modify the forwarded data.
 void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes,
                        const std::function<QByteArray(const QByteArray &bytes)> &transform = {});
 

@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// Returns the summary for a server that has all databases, including their numbers of tables.
-/// `tableCounts` is keyed by database name.
+/// Returns a message such as "All 4 databases of the plan exist; all empty". `tableCounts` holds
+/// the number of tables, keyed by database name.
 QString allDatabasesExistText(qsizetype databaseCount, const QJsonObject &tableCounts)
 {
     QStringList nonEmptyDatabases;
@@ -54,7 +54,7 @@ QString formatFaultText(const char *messageTemplate, const QString &serverMessag
 ProbeFault slowServerFault(const QString &target, const ProbeRun &run)
 {
     return {
-        Text::tr("%1 is too slow: not finished within %2").arg(target, secondsText(run.budget())),
+        Text::tr("%1 is too slow: not finished within %2").arg(target, formatSeconds(run.budget())),
         Text::tr("Check the load of the server, or allow more time for the test")};
 }
 
@@ -65,7 +65,7 @@ tl::unexpected<Error> failWithFault(const ProbeFault &fault)
 
 QString databaseHostAndPort(const DatabaseConnection &server)
 {
-    return hostPort(server.host.trimmed(), server.port);
+    return formatHostAndPort(server.host.trimmed(), server.port);
 }
 
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result)
@@ -78,8 +78,8 @@ void reportResult(ProbeRun &run, const QString &check, const CheckResult &result
     run.report(check, result.status, result.summary, result.hint, facts);
 }
 
-void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                     const QString &fixHint, const QJsonObject &facts)
+void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
+                               const QString &fixHint, const QJsonObject &facts)
 {
     if (tlsMode.checksCertificate)
         run.report(kTlsCheckId, ProbeStatus::Warned,
@@ -169,7 +169,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                       {u"poolsPerNode"_s, limits.poolsPerNode},
                       {u"maxActive"_s, kConnectionsPerPool},
                       {u"others"_s, limits.otherClientConnectionCount}};
-    const auto explainPoolSizes = [nodeCount](int poolsPerNode) {
+    const auto describePoolSizes = [nodeCount](int poolsPerNode) {
         return Text::tr("%1 nodes with %2 pools of %3 each. ")
             .arg(localizedNumber(nodeCount), localizedNumber(poolsPerNode),
                  localizedNumber(kConnectionsPerPool));
@@ -184,20 +184,20 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                     .arg(localizedNumber(limits.maxConnections),
                          localizedNumber(requiredConnectionCount),
                          localizedNumber(limits.otherClientConnectionCount)),
-                explainPoolSizes(limits.poolsPerNode) +
+                describePoolSizes(limits.poolsPerNode) +
                     limits.fixHint.arg(recommendedMaxConnections),
                 facts};
     }
     for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
-        const qsizetype requiredCountForLimit =
+        const qsizetype neededConnectionCount =
             nodeCount * userOrDatabaseLimit.poolsPerNode * kConnectionsPerPool;
-        if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < requiredCountForLimit)
+        if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < neededConnectionCount)
             return {ProbeStatus::Warned,
                     Text::tr("%1 can use %2 connections, but this cluster may open %3")
                         .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
-                             localizedNumber(requiredCountForLimit)),
-                    explainPoolSizes(userOrDatabaseLimit.poolsPerNode) +
-                        userOrDatabaseLimit.fixHint(roundUpToNextHundred(requiredCountForLimit)),
+                             localizedNumber(neededConnectionCount)),
+                    describePoolSizes(userOrDatabaseLimit.poolsPerNode) +
+                        userOrDatabaseLimit.fixHint(roundUpToNextHundred(neededConnectionCount)),
                     facts};
     }
     return {

@@ -30,7 +30,7 @@ struct SignInContext {
 /// server's message.
 QString formatFaultText(const char *messageTemplate, const QString &serverMessage,
                         const SignInContext &signInContext);
-/// A known database error, with the templates of its summary and hint for formatFaultText().
+/// Maps a known database error to the message and the hint that are shown to the user.
 template <typename Identifier>
 struct KnownDatabaseError {
     /// The error codes, SQL states or message fragments by which the error is recognised.
@@ -47,8 +47,7 @@ struct KnownDatabaseError {
 
 /// Returns the error for a server (host:port) that did not finish within the time budget of `run`.
 ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
-/// Converts a ProbeFault to an Error, for functions that return a Result instead of reporting
-/// checks.
+/// Returns the given connection failure as an Error, so that it can be returned in a Result.
 tl::unexpected<Error> failWithFault(const ProbeFault &fault);
 
 /// Describes whether the JDBC driver encrypts the connection, as set by JDBC URL parameters such as
@@ -69,15 +68,14 @@ struct TlsMode {
 /// Returns the server as host:port, such as "192.0.2.53:3306".
 QString databaseHostAndPort(const DatabaseConnection &server);
 
-/// Reports the result of a check to `run`. Passwords are masked in the report's details
-/// (`result.facts`), because those contain text from the server.
+/// Reports the result of a check. Masks passwords in the result's JSON details, because the
+/// details contain text from the server.
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
-/// Reports that the database connection is encrypted. This test does not verify the server
-/// certificate. If the nodes' JDBC driver will verify it, the report is therefore a warning with
-/// the hint `fixHint`.
-void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                     const QString &fixHint, const QJsonObject &facts);
+/// Reports that the database connection is encrypted. The report is a warning if the JDBC driver
+/// will verify the server certificate, because this test does not verify the certificate.
+void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
+                               const QString &fixHint, const QJsonObject &facts);
 
 /// Formats a number in the user's locale.
 QString localizedNumber(qsizetype value);
@@ -86,15 +84,14 @@ QString abbreviatedList(const QStringList &names);
 
 /// The databases that a connection test found on a server.
 struct ServerDatabases {
-    /// The names of the existing databases. If a name differs from a planned name only in letter
-    /// case, the user is told that names are case-sensitive.
+    /// The names of the databases that exist on the server.
     QStringList names;
     /// The number of tables, keyed by database name.
     QJsonObject tableCounts;
-    /// The database user as whom DAS Setup would create missing databases. Empty if only an
-    /// administrator can create them.
+    /// The database user that would create missing databases. Empty if only an administrator can
+    /// create them.
     QString account;
-    /// Returns whether the user may create a database. If unset, the user may create none.
+    /// Returns whether the user may create the given database. An empty function means "no".
     std::function<bool(const QString &database)> mayCreate = {};
     /// The hint to show if the user may not create a missing database.
     QString fixHint = {};
@@ -105,7 +102,7 @@ struct ServerDatabases {
 /// databases, and fails otherwise.
 CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &serverDatabases);
 
-/// The connection limit of one database user or one database.
+/// The maximum number of simultaneous connections for one database user or one database.
 struct UserOrDatabaseConnectionLimit {
     QString name;
     /// The maximum number of connections. 0 means no limit.
@@ -115,8 +112,7 @@ struct UserOrDatabaseConnectionLimit {
     /// Returns the hint that explains how to raise the limit to the given number.
     std::function<QString(qsizetype)> fixHint;
 };
-/// The connection limits of a database server, and the figures needed to decide whether the cluster
-/// would exceed them.
+/// The connection limits of a database server, with its current and planned connection usage.
 struct ConnectionLimits {
     qsizetype maxConnections = 0;
     /// The number of connections that other clients currently hold.

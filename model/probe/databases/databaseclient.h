@@ -11,25 +11,24 @@
 
 namespace das {
 
-/// A callback that returns the SQL statements that create the tables of one database.
-/// `useStrictModeScript` selects the script variant for MySQL in strict mode, which rejects the
-/// date 0000-00-00.
+/// A callback that returns the SQL statements that create the tables of one database. If
+/// `useStrictModeScript` is true, the statements must work in MySQL's strict mode.
 using TableStatementsProvider = std::function<Result<QStringList>(bool useStrictModeScript)>;
 
-/// The operations for one type of database server. Each operation expects an input that contains a
-/// single server, as inputsByServer() returns it.
+/// The functions that test and set up one type of database server, such as MySQL. The plan passed
+/// to each function must contain only one database server.
 struct DatabaseClient {
     /// The IDs of the checks that the connection test performs. Empty means all database checks.
     QStringList checks = {};
     /// Runs the connection test and reports its checks to `run`.
     void (*test)(ProbeRun &run, const ProbeInput &input) = nullptr;
-    /// Creates the missing databases and appends each name to `createdDatabases`, so that the list
-    /// is also correct after a failure. Null if an administrator must create the databases.
+    /// Creates the missing databases. Appends each new name to `createdDatabases`, even if a later
+    /// step fails. This pointer is null if only an administrator can create databases.
     Result<> (*createDatabases)(ProbeRun &run, const ProbeInput &input,
                                 QStringList &createdDatabases) = nullptr;
-    /// Creates the tables of a datasource if its database has none, and returns whether it did. If
-    /// a statement fails, the call fails and removes the new tables. Null if an administrator must
-    /// create the tables.
+    /// Creates the product's tables if the database is empty. Returns true if tables were created.
+    /// If an SQL statement fails, removes the new tables and returns an error. This pointer is null
+    /// if only an administrator can create tables.
     Result<bool> (*createTables)(ProbeRun &run, const ProbeInput &input,
                                  const PlannedDatasource &datasource,
                                  const TableStatementsProvider &statements) = nullptr;
@@ -40,8 +39,8 @@ DatabaseClient postgresClient();
 DatabaseClient sqlServerClient();
 DatabaseClient databaseClientFor(const DatabaseType &type);
 
-/// Reports whether the server accepts TCP connections, and returns its IP address. If it does not,
-/// skips the remaining checks and returns std::nullopt.
+/// Checks that the server accepts TCP connections, and returns its IP address. If the server is
+/// unreachable, reports the failure, skips the remaining checks and returns std::nullopt.
 std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnection &server);
 
 } // namespace das

@@ -5,7 +5,7 @@
 
 namespace das {
 
-QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selection)
+QList<ProbeInput> inputsByServer(const ProbeInput &input, FailoverHostSelection selection)
 {
     QList<ProbeInput> serverInputs;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
@@ -15,7 +15,8 @@ QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selectio
         serverInput.plan = plan;
         serverInput.secrets = secrets;
         const QList<DatabaseHost> hosts = hostsOf(plan.connection());
-        for (const DatabaseHost &host : selection == HostSelection::All ? hosts : hosts.first(1)) {
+        for (const DatabaseHost &host :
+             selection == FailoverHostSelection::All ? hosts : hosts.first(1)) {
             serverInput.plan.connection().host = host.name;
             serverInput.plan.connection().port = host.port;
             serverInputs.append(serverInput);
@@ -30,7 +31,7 @@ const ProductProfile &profileOrEmpty(const ProbeInput &input)
     return input.profile == nullptr ? emptyProfile : *input.profile;
 }
 
-QString connectionPassword(const ProbeInput &input)
+QString mainDatabasePassword(const ProbeInput &input)
 {
     return input.secrets.value(kDatabasePasswordName);
 }
@@ -53,7 +54,7 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
         // If no separate password is stored for this datasource, the password of the main database
         // user is used.
         datasource.password = input.secrets.value(databasePasswordName(datasource.purpose),
-                                                  connectionPassword(input));
+                                                  mainDatabasePassword(input));
         datasources.append(datasource);
     };
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {

@@ -5,25 +5,25 @@
 
 namespace das {
 
-/// Selects whether to use all hosts or only the first one if a database connection lists several
-/// hosts for failover.
-enum class HostSelection : quint8 { All, First };
+/// A database connection can list several hosts for failover. This enum selects all of those hosts
+/// or only the first.
+enum class FailoverHostSelection : quint8 { All, First };
 
-/// Returns one copy of `input` per database host. The plan in each copy contains only that host.
-/// Omits servers of unsupported types.
-QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selection);
+/// Splits the test input into one copy per database host, so that each host can be handled
+/// separately. Omits servers of unsupported types.
+QList<ProbeInput> inputsByServer(const ProbeInput &input, FailoverHostSelection selection);
 
 /// Returns the product profile of `input`, or an empty profile if the product is unknown.
 const ProductProfile &profileOrEmpty(const ProbeInput &input);
 /// Returns the password of the main database user. `input` must contain a single database server,
 /// as inputsByServer() returns it.
-QString connectionPassword(const ProbeInput &input);
+QString mainDatabasePassword(const ProbeInput &input);
 /// Returns all passwords of `input`, so that they can be masked in messages.
 QStringList allPasswords(const ProbeInput &input);
 
 /// A datasource of the plan, with the database and the credentials that it uses.
 struct PlannedDatasource {
-    /// Names what the datasource stores, such as "users", or "local" for a node's local registry.
+    /// The kind of data stored, such as "users", or "local" for a node's own registry database.
     QString purpose;
     QString database;
     /// The JDBC URL of the datasource.

@@ -9,8 +9,8 @@ namespace das {
 namespace {
 
 /// Returns a ProbeRun that provides a time budget and cancellation, but discards all reports.
-ProbeRun runWithoutReports(const ProbeInput &input, std::chrono::milliseconds timeBudget,
-                           const CancelCheck &isCancelled)
+ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds timeBudget,
+                              const CancelCheck &isCancelled)
 {
     ProbeTask task;
     task.hosts = plannedHostAddresses(input.plan);
@@ -25,24 +25,24 @@ Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseco
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
         return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
-    ProbeRun run = runWithoutReports(input, timeBudget, isCancelled);
+    ProbeRun run = createSilentProbeRun(input, timeBudget, isCancelled);
     return databaseClientFor(*server.type).createDatabases(run, input, createdDatabases);
 }
 
-/// The time budget for creating the tables of one database: about sixty statements on a busy
-/// server.
+/// The timeout for creating the tables of one database. It allows for about sixty SQL statements
+/// on a busy server.
 constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes(2);
 
-/// Returns the SQL statements of the product pack's table creation scripts, such as
-/// dbscripts/mysql.sql. `sources` selects the scripts. Fails if a script is missing or invalid.
+/// Returns the SQL statements from the selected table creation scripts, such as
+/// dbscripts/mysql.sql. Fails if a script is missing or invalid.
 Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts &scripts,
-                                    const QList<TableCreationMethod> &sources,
+                                    const QList<TableCreationMethod> &creationMethods,
                                     bool useStrictModeScript)
 {
     QStringList statements;
-    for (const TableCreationMethod source : sources) {
-        const QString scriptPath =
-            tableScript(*input.plan.connection().type, *input.profile, source, useStrictModeScript);
+    for (const TableCreationMethod creationMethod : creationMethods) {
+        const QString scriptPath = tableScript(*input.plan.connection().type, *input.profile,
+                                               creationMethod, useStrictModeScript);
         if (!scripts.contains(scriptPath))
             return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
                                  "Choose the original pack, as downloaded")
@@ -59,24 +59,24 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts 
 Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scripts,
                               const CancelCheck &isCancelled, QStringList &initializedDatabases)
 {
-    // Collects one datasource per database, so that a database that several datasources use is
-    // initialized only once. Databases whose tables do not come from an SQL script are left out.
+    // Several datasources can share a database, so only one datasource per database is kept.
+    // Datasources whose tables are not created by an SQL script are skipped.
     QList<PlannedDatasource> datasources;
-    QHash<QString, QList<TableCreationMethod>> sources;
+    QHash<QString, QList<TableCreationMethod>> creationMethods;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
         if (!tableMaker(datasource.tables).isEmpty())
             continue;
-        if (!sources.contains(datasource.database))
+        if (!creationMethods.contains(datasource.database))
             datasources.append(datasource);
-        if (!sources[datasource.database].contains(datasource.tables))
-            sources[datasource.database].append(datasource.tables);
+        if (!creationMethods[datasource.database].contains(datasource.tables))
+            creationMethods[datasource.database].append(datasource.tables);
     }
     const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
-        ProbeRun run = runWithoutReports(input, kTableCreationTimeout, isCancelled);
+        ProbeRun run = createSilentProbeRun(input, kTableCreationTimeout, isCancelled);
         const Result<bool> didCreateTables =
             client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
-                return tableStatements(input, scripts, sources.value(datasource.database),
+                return tableStatements(input, scripts, creationMethods.value(datasource.database),
                                        useStrictModeScript);
             });
         if (!didCreateTables)
@@ -99,7 +99,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            const CancelCheck &isCancelled)
 {
     QStringList createdDatabases;
-    for (const ProbeInput &server : inputsByServer(input, HostSelection::First)) {
+    for (const ProbeInput &server : inputsByServer(input, FailoverHostSelection::First)) {
         if (!canCreateDatabases(*server.plan.connection().type))
             continue;
         const Result<> result =
@@ -120,7 +120,7 @@ Result<QStringList> createMissingTables(const ProbeInput &input, const TableScri
                                         const CancelCheck &isCancelled)
 {
     QStringList initializedDatabases;
-    for (const ProbeInput &server : inputsByServer(input, HostSelection::First)) {
+    for (const ProbeInput &server : inputsByServer(input, FailoverHostSelection::First)) {
         if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)
             continue;
         const Result<> result =

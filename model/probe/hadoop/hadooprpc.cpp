@@ -23,17 +23,17 @@ constexpr qsizetype kMaxRpcFrameBytes = qsizetype(1024) * 1024;
 /// user and the protocol.
 constexpr int kConnectionContextCallId = -3;
 constexpr int kProtobufRpcKind = 2;
-constexpr int kNoRetryCount = -1;
+constexpr int kUnknownRetryCount = -1;
 
 /// Serializes a protobuf message with its length as a varint prefix.
 QByteArray serializeDelimited(const google::protobuf::MessageLite &message)
 {
     const std::string bytes = message.SerializeAsString();
     QByteArray result;
-    auto unencodedLengthBits = quint32(bytes.size());
-    for (; unencodedLengthBits > 0x7f; unencodedLengthBits >>= 7)
-        result.append(char((unencodedLengthBits & 0x7f) | 0x80));
-    result.append(char(unencodedLengthBits));
+    auto remainingLength = quint32(bytes.size());
+    for (; remainingLength > 0x7f; remainingLength >>= 7)
+        result.append(char((remainingLength & 0x7f) | 0x80));
+    result.append(char(remainingLength));
     return result.append(bytes.data(), qsizetype(bytes.size()));
 }
 
@@ -52,7 +52,7 @@ QByteArray serializeRpcHeader(int callId)
     header.set_rpc_op(0);
     header.set_call_id(callId);
     header.set_client_id(clientId.toStdString());
-    header.set_retry_count(kNoRetryCount);
+    header.set_retry_count(kUnknownRetryCount);
     return serializeDelimited(header);
 }
 
@@ -82,7 +82,7 @@ QByteArray hadoopGreeting(const QString &user, const char *protocol)
     context.set_protocol(protocol);
     QByteArray greeting("hrpc");
     greeting.append(char(kHadoopIpcVersion));
-    greeting.append('\0'); // The RPC service class.
+    greeting.append('\0'); // The "service class" field of the header; 0 is the default.
     greeting.append('\0'); // The authentication protocol: none.
     return greeting + toLengthPrefixedFrame(serializeRpcHeader(kConnectionContextCallId) +
                                             serializeDelimited(context));
@@ -113,10 +113,10 @@ QByteArray encodeHBaseCall(const HadoopMethod &method)
     QByteArray greeting("HBas");
     greeting.append('\0'); // The HBase RPC version.
     greeting.append(kSimpleAuthCode);
-    const QByteArray emptyParameterMessage(1, '\0');
+    const QByteArray emptyRequestMessage(1, '\0');
     return greeting +
            toLengthPrefixedFrame(QByteArray::fromStdString(connection.SerializeAsString())) +
-           toLengthPrefixedFrame(serializeDelimited(request) + emptyParameterMessage);
+           toLengthPrefixedFrame(serializeDelimited(request) + emptyRequestMessage);
 }
 
 Result<QString> parseHBaseResponse(const QByteArray &frame)

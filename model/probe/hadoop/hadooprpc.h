@@ -36,7 +36,7 @@ struct HadoopReply {
     QByteArray body;
 
     /// Returns whether the call failed with `exception`, a class name without its package.
-    bool failedWith(QLatin1StringView exception) const
+    bool failedWithException(QLatin1StringView exception) const
     {
         return status != HadoopStatus::Success && exceptionClass.section(u'.', -1) == exception;
     }
@@ -45,13 +45,12 @@ struct HadoopReply {
 /// The IPC protocol version of Hadoop 2 and 3.
 inline constexpr int kHadoopIpcVersion = 9;
 
-/// Returns the bytes that open a Hadoop RPC connection as `user`, without authentication.
+/// Returns the handshake that a client sends to open an unauthenticated Hadoop RPC connection.
 QByteArray hadoopGreeting(const QString &user, const char *protocol);
 /// Returns the frame of a Hadoop RPC call. The serialized `request` must be shorter than 128 bytes.
 QByteArray encodeHadoopCall(int callId, const HadoopMethod &method, const QByteArray &request);
 
-/// Returns the HBase connection header followed by one call of `method` without parameters. HBase
-/// frames its messages in the same way as Hadoop.
+/// Returns the bytes that open an HBase RPC connection and call `method` without parameters.
 QByteArray encodeHBaseCall(const HadoopMethod &method);
 /// Returns the exception class (without its package) in an HBase response frame, or an empty string
 /// if the call succeeded. Fails if `frame` is not an HBase response.
@@ -64,10 +63,9 @@ Result<qsizetype> hadoopFrameSize(const QByteArray &lengthPrefix);
 /// incomplete.
 Result<HadoopReply> parseHadoopReply(const QByteArray &frame);
 
-/// The bytes that a server older than Hadoop 2.1 sends instead of a frame size when it rejects the
-/// client's IPC version.
+/// Servers older than Hadoop 2.1 start their "version mismatch" error with these four bytes.
 inline constexpr QByteArrayView kOldHadoopErrorPrefix("\xff\xff\xff\xff", 4);
-/// The end of the version error message of a server older than Hadoop 2.1.
+/// Servers older than Hadoop 2.1 end their "version mismatch" error with this text.
 inline constexpr QByteArrayView kOldHadoopErrorSuffix("client version 9");
 /// Returns the IPC version in the version error message of an old Hadoop server, or 0 if `bytes`
 /// contain no such message.

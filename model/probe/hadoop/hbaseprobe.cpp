@@ -24,16 +24,15 @@ constexpr HadoopMethod kMasterPingMethod{"MasterService", "IsMasterRunning"};
 constexpr HadoopMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
 
 /// Joins up to three items and counts the rest, as in "a, b, c and 5 more".
-QString joinFirstThree(const QStringList &items)
+QString joinFirstThreeItems(const QStringList &items)
 {
     return joinNamesUpTo(items, 3);
 }
 
-/// Calls `method` on an HBase server and returns the error. The summary is empty if the call
-/// succeeded.
+/// Pings an HBase server with an RPC call. Returns the error, which is empty on success.
 ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const HadoopMethod &method)
 {
-    const QString name = hostPort(server.host, server.port);
+    const QString name = formatHostAndPort(server.host, server.port);
     ProbeSocket socket(run, server.host, server.port);
     QByteArray lengthPrefix;
     if (socket.connectToHost() && socket.write(encodeHBaseCall(method)))
@@ -77,8 +76,8 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
                {{u"version"_s, oldestVersion}});
 }
 
-/// Checks that the host names of the HBase servers resolve, and that their addresses match the
-/// plan. Returns false and skips the remaining checks if a name does not resolve.
+/// Checks that the host name of each HBase server resolves to the IP address given in the plan, if
+/// any. If a name does not resolve, skips the remaining checks and returns false.
 bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList hostNames = registry.hosts();
@@ -93,8 +92,8 @@ bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
     QStringList unresolvedHostNames;
     QStringList addressMismatchMessages;
     for (qsizetype i = 0; i < hostNames.size(); ++i) {
-        // A host name that does not resolve on this computer is acceptable if the plan assigns an
-        // IP address to it, because the nodes then get that address in their hosts files.
+        // A failed lookup is acceptable if the plan gives an IP address for the host name, because
+        // the nodes will then find that address in their hosts files.
         const QString plannedAddress = run.task().hosts.value(hostNames[i]);
         if (plannedAddress.isEmpty() && resolvedAddresses[i].isEmpty())
             unresolvedHostNames.append(hostNames[i]);
@@ -109,29 +108,30 @@ bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
         run.failAndSkipRemaining(
             u"names"_s,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                 .arg(joinFirstThree(unresolvedHostNames)),
+                 .arg(joinFirstThreeItems(unresolvedHostNames)),
              Text::tr("Add their addresses to the hosts table of the plan")},
             Text::tr("The names do not resolve"), facts);
         return false;
     }
     if (!addressMismatchMessages.isEmpty())
         run.report(
-            u"names"_s, ProbeStatus::Warned, joinFirstThree(addressMismatchMessages),
+            u"names"_s, ProbeStatus::Warned, joinFirstThreeItems(addressMismatchMessages),
             Text::tr("Correct the hosts table of the plan, or the hosts file of this computer"),
             facts);
     else
         run.report(u"names"_s, ProbeStatus::Passed,
                    Text::tr("The host names of the HBase servers resolve: %1")
-                       .arg(joinFirstThree(hostNames)),
+                       .arg(joinFirstThreeItems(hostNames)),
                    {}, facts);
     return true;
 }
 
-/// Returns whether `plannedMaster` (host:port) refers to `server`, by name or by IP address.
+/// Returns whether `server` is the HBase master named in the plan. Compares the port, and the host
+/// name or IP address.
 bool isPlannedMaster(ProbeRun &run, const QString &plannedMaster, const HBaseServer &server)
 {
     const QString host = plannedMaster.section(u':', 0, -2);
-    if (plannedMaster == hostPort(server.host, server.port))
+    if (plannedMaster == formatHostAndPort(server.host, server.port))
         return true;
     const Result<QString> plannedAddress = addressOf(host, run);
     const Result<QString> address = addressOf(server.host, run);
@@ -139,40 +139,40 @@ bool isPlannedMaster(ProbeRun &run, const QString &plannedMaster, const HBaseSer
            *plannedAddress == *address;
 }
 
-QJsonObject masterReportDetails(const HBaseRegistry &registry)
+QJsonObject masterDetailsAsJson(const HBaseRegistry &registry)
 {
     QStringList backupMasterNames;
     for (const HBaseServer &server : registry.backupMasters)
-        backupMasterNames.append(hostPort(server.host, server.port));
-    return {{u"activeMaster"_s, hostPort(registry.master->host, registry.master->port)},
+        backupMasterNames.append(formatHostAndPort(server.host, server.port));
+    return {{u"activeMaster"_s, formatHostAndPort(registry.master->host, registry.master->port)},
             {u"waitingMasters"_s, backupMasterNames.join(", "_L1)}};
 }
 
-/// Checks that the active master responds. `plannedMaster` is host:port from the plan, and may be
-/// empty.
+/// Checks that the active HBase master responds. `plannedMaster` is the expected master as
+/// "host:port", or empty if the plan names none.
 void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
 {
     if (!registry.master)
         return run.report(u"master"_s, ProbeStatus::Failed, Text::tr("HBase has no active master"),
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
     const HBaseServer &master = *registry.master;
-    const QString name = hostPort(master.host, master.port);
+    const QString name = formatHostAndPort(master.host, master.port);
     // The master gets only half of the remaining time, so that the region servers can still be
     // tested.
     ProbeRun masterPingRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
     if (const ProbeFault fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
-                          masterReportDetails(registry));
-    const bool isUnplannedMaster =
+                          masterDetailsAsJson(registry));
+    const bool isUnexpectedMaster =
         !plannedMaster.isEmpty() && !isPlannedMaster(run, plannedMaster, master);
     run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
-               isUnplannedMaster
+               isUnexpectedMaster
                    ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
                               "this is only a difference in the documents")
                          .arg(plannedMaster)
                    : QString(),
-               masterReportDetails(registry));
+               masterDetailsAsJson(registry));
 }
 
 void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
@@ -184,7 +184,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase has no region server"),
                           Text::tr("Start them. If they run: ") + safeModeHint);
-    if (!registry.isMetaTableServed())
+    if (!registry.isMetaServerRunning())
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
@@ -192,7 +192,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     std::atomic<bool> ranOutOfTime = false;
     runInParallel(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
-            ranOutOfTime = true; // Other region servers have used up the time budget.
+            ranOutOfTime = true; // Pinging the earlier region servers used up the time limit.
         else
             pingFaults[i] = pingHBaseServer(run, servers.at(i), kRegionServerPingMethod);
     });
@@ -208,7 +208,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.skipRemainingChecks(Text::tr("The time was up"));
     run.report(
         u"region-servers"_s, failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-        !failureSummaries.isEmpty() ? joinFirstThree(failureSummaries)
+        !failureSummaries.isEmpty() ? joinFirstThreeItems(failureSummaries)
         : servers.size() == 1       ? Text::tr("1 region server is running")
                                     : Text::tr("%1 region servers are running").arg(servers.size()),
         hint, {{u"regionServers"_s, servers.size()}});
@@ -244,11 +244,11 @@ QList<ProbeTask> hbaseTasks(const ProbeInput &input)
     const QStringList quorum = zooKeeperQuorumHosts(store);
     if (quorum.isEmpty())
         return {};
-    const bool planNamesMaster = !store.hbaseMaster.trimmed().isEmpty();
+    const bool isMasterInPlan = !store.hbaseMaster.trimmed().isEmpty();
     return {{u"hbase"_s,
-             planNamesMaster ? store.hbaseMaster.trimmed()
-                             : hostPort(quorum.first(), store.zookeeperPort),
-             planNamesMaster ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
+             isMasterInPlan ? store.hbaseMaster.trimmed()
+                            : formatHostAndPort(quorum.first(), store.zookeeperPort),
+             isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
              {{u"znodes"_s, Text::tr("Znodes")},
               {u"version"_s, Text::tr("Version")},
               {u"names"_s, Text::tr("Names")},

@@ -15,7 +15,7 @@ namespace das {
 namespace {
 
 /// The HBase version is read from at most this many region servers.
-constexpr qsizetype kMaxServersAskedForVersion = 20;
+constexpr qsizetype kMaxVersionQueries = 20;
 
 /// Contacts all ZooKeeper servers in parallel, and returns the address of the first one that opens
 /// a session. If none does, fails with the error of the first server in `quorum`.
@@ -28,7 +28,7 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
         ProbeRun handshakeRun(run.task(), run.budget(), {},
                               [&] { return hasRespondingServer || run.isCancelled(); });
         const ProbeResult<QString> handshake =
-            readZooKeeperGreeting(handshakeRun, quorum.at(i), port);
+            performZooKeeperHandshake(handshakeRun, quorum.at(i), port);
         const QMutexLocker lock(&mutex);
         if (!hasRespondingServer && (handshake || i == 0)) {
             address = handshake;
@@ -38,8 +38,8 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     return address;
 }
 
-/// Returns the check result for a failed ZooKeeper request. If access was denied, the result names
-/// Kerberos as the cause, because a secured HBase restricts access to some of its znodes.
+/// Converts a ZooKeeper error to a failed check. Denied access is reported as "HBase requires
+/// Kerberos", because an HBase secured with Kerberos restricts access to its znodes.
 CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &session)
 {
     if (session.wasAccessDenied())
@@ -49,8 +49,8 @@ CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &ses
     return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
-/// Returns the error that ZooKeeper has no /hbase znode. The message lists top-level znodes with
-/// "hbase" in their name, because HBase may be configured to use one of those.
+/// Returns the error for a missing /hbase znode. The message suggests znodes with similar names,
+/// because HBase may be configured to use a different parent znode.
 CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &run)
 {
     QStringList similarZnodes;
@@ -100,7 +100,7 @@ Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
     if (!names)
         return tl::unexpected(names.error());
     registry.regionServers = parseServerNames(*names);
-    for (const QString &name : names->first(std::min(names->size(), kMaxServersAskedForVersion))) {
+    for (const QString &name : names->first(std::min(names->size(), kMaxVersionQueries))) {
         const auto znodeData = session.data(regionServersZnode + u'/' + name);
         if (!znodeData)
             return tl::unexpected(znodeData.error());
@@ -158,7 +158,7 @@ QStringList HBaseRegistry::hosts() const
     return names;
 }
 
-bool HBaseRegistry::isMetaTableServed() const
+bool HBaseRegistry::isMetaServerRunning() const
 {
     return metaServer && (regionServers.contains(*metaServer) || master == metaServer);
 }

@@ -20,7 +20,7 @@ struct HBaseRegistry {
     std::optional<HBaseServer> master;
     QList<HBaseServer> backupMasters;
     QList<HBaseServer> regionServers;
-    /// The server that was last assigned the table hbase:meta. It may no longer be running.
+    /// The region server last assigned to the catalog table hbase:meta. The server may be down.
     std::optional<HBaseServer> metaServer;
     /// The distinct HBase versions that the region servers report.
     QStringList versions;
@@ -30,14 +30,13 @@ struct HBaseRegistry {
     /// Returns whether the region server that hosts the catalog table hbase:meta is running.
     /// Without that table, clients cannot find any other table. ZooKeeper may still name a server
     /// that has crashed.
-    bool isMetaTableServed() const;
+    bool isMetaServerRunning() const;
 };
 
-/// Reads the HBase znodes through the first server of `quorum` that opens a session.
+/// Reads the list of HBase servers from the first ZooKeeper server that responds.
 ///
-/// Fails with a Failed result if the znodes are missing or unreadable. If no server opens a
-/// session, the result is Skipped, because the ZooKeeper connection test already reports that
-/// failure.
+/// Fails if the HBase znodes are missing or unreadable. If no ZooKeeper server responds, the error
+/// has the status Skipped, because the separate ZooKeeper test already reports that failure.
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
                                                            int port);
 

@@ -74,9 +74,9 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
     return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Returns a more helpful error for two common mistakes: the URL names a high-availability
-/// nameservice instead of a host, or its port belongs to a web server. In all other cases, returns
-/// `fault` unchanged.
+/// Improves a connection error for two common mistakes in the HDFS URL: a high-availability
+/// nameservice instead of a host, and the web port instead of the RPC port. Returns other errors
+/// unchanged.
 ProbeFault explainConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
                                   const NameNodeAddress &target)
 {
@@ -84,20 +84,20 @@ ProbeFault explainConnectionFault(const ProbeFault &fault, ProbeRun &run, const 
         return {fault.summary,
                 Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
                          "DAS does not follow a failover")};
-    if (nameNode.hasServerSentNothing() && isWebServer(run, target))
+    if (nameNode.isServerSilent() && isWebServer(run, target))
         return {Text::tr("%1 is not a NameNode, but a web server")
-                    .arg(hostPort(target.host, target.port)),
+                    .arg(formatHostAndPort(target.host, target.port)),
                 Text::tr("Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port")};
     return fault;
 }
 
-/// Returns the error if the NameNode's first reply shows that all further calls would fail.
-/// Otherwise returns a ProbeFault with an empty summary.
+/// Looks for an error that makes further NameNode calls pointless, such as "Kerberos required".
+/// Returns an empty ProbeFault if the reply contains no such error.
 ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
                                  const QString &server)
 {
     constexpr int kNoSuchProtocolError = 3;
-    if (reply.failedWith("AccessControlException"_L1) &&
+    if (reply.failedWithException("AccessControlException"_L1) &&
         reply.message.contains("SIMPLE authentication is not enabled"_L1))
         return {Text::tr("%1 requires Kerberos").arg(server),
                 Text::tr("DAS does not support it. Use a cluster whose "
@@ -105,12 +105,12 @@ ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
     if (reply.rpcErrorCode == kNoSuchProtocolError)
         return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
                 Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
-    if (reply.failedWith("RetriableException"_L1))
+    if (reply.failedWithException("RetriableException"_L1))
         return {Text::tr("%1 is still starting").arg(server), Text::tr("Test again in a minute")};
     if (reply.status == HadoopStatus::Fatal)
         return {Text::tr("%1 refuses the connection: %2").arg(server, firstErrorLine(reply, run)),
                 Text::tr("Check the NameNode's log")};
-    if (!parseReplyBody<wire::FsStats>(reply) && !reply.failedWith("StandbyException"_L1))
+    if (!parseReplyBody<wire::FsStats>(reply) && !reply.failedWithException("StandbyException"_L1))
         return {Text::tr("The NameNode responds with an error: %1").arg(firstErrorLine(reply, run)),
                 Text::tr("Check the NameNode's log")};
     return {};
@@ -146,10 +146,9 @@ bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &st
     static const QStringList haStateNames{u"initializing"_s, u"active"_s, u"standby"_s,
                                           u"observer"_s};
     const auto status = parseReplyBody<wire::ServiceStatus>(nameNode.call(kHaStatusRpcMethod));
-    QString state = stats.failedWith("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // The state that the NameNode reports is used only if it is "standby" or "observer". The state
-    // "initializing" is ignored, because a working NameNode without high availability reports it
-    // too.
+    QString state = stats.failedWithException("StandbyException"_L1) ? u"standby"_s : u"active"_s;
+    // Only the states "standby" and "observer" mean that the NameNode is inactive. A working
+    // NameNode without high availability reports "initializing", so that state is ignored.
     if (status && status->state() > 1 && status->state() < haStateNames.size())
         state = haStateNames.at(status->state());
     if (state == "active"_L1) {
@@ -312,13 +311,13 @@ void checkDataNodes(ProbeRun &run, const NameNodeAddress &target)
 
 void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
-    // The RPC calls get only four fifths of the time limit. If the server does not respond, the
-    // rest is used to test whether the port belongs to a web server.
+    // The RPC calls get 80% of the time limit. If they time out, the remaining 20% is used to find
+    // out whether the port belongs to a web server.
     ProbeRun timeLimitedRun = run.subRun(run.budget() * 4 / 5);
     NameNode nameNode(timeLimitedRun, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsRpcMethod);
     const ProbeFault fault =
-        stats ? findFatalErrorInReply(*stats, run, hostPort(target.host, target.port))
+        stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
               : explainConnectionFault(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
         return run.failAndSkipRemaining(u"server"_s, fault,
@@ -345,7 +344,7 @@ QList<ProbeTask> hdfsTasks(const ProbeInput &input)
                                                              : match.captured(2).toInt(),
                                  !match.captured(2).isEmpty()};
     return {{u"hdfs"_s,
-             hostPort(target.host, target.port),
+             formatHostAndPort(target.host, target.port),
              u"eventStore/hdfs"_s,
              {{u"server"_s, Text::tr("Server")},
               {u"state"_s, Text::tr("State")},

@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// The number of frames that are read while waiting for one reply. The limit stops a server that
-/// keeps sending frames for other calls.
+/// The maximum number of RPC messages to read while waiting for one reply. The limit prevents an
+/// endless loop if the server keeps sending unrelated messages.
 constexpr int kMaxFramesPerReply = 4;
 
 } // namespace
@@ -47,7 +47,7 @@ QString NameNode::user()
 NameNode::NameNode(ProbeRun &run, const QString &host, int port)
     : m_run(run),
       m_socket(run, host, port),
-      m_hostAndPort(hostPort(host, port))
+      m_hostAndPort(formatHostAndPort(host, port))
 {
 }
 
@@ -72,7 +72,8 @@ ProbeResult<HadoopReply> NameNode::readReply(int callId)
         if (m_socket.failure() != SocketFailure::None)
             return socketError();
         if (lengthPrefix == kOldHadoopErrorPrefix)
-            return oldVersionError(m_socket.readUntil(kOldHadoopErrorSuffix.toByteArray(), 300));
+            return oldHadoopVersionError(
+                m_socket.readUntil(kOldHadoopErrorSuffix.toByteArray(), 300));
         const Result<qsizetype> size = hadoopFrameSize(lengthPrefix);
         if (!size) {
             const QByteArray response = lengthPrefix + m_socket.readUntil("\n", 60);
@@ -102,7 +103,7 @@ ProbeResult<HadoopReply> NameNode::notNameNodeError(const QByteArray &response)
                  "usually 8020 or 9000, not the web port")});
 }
 
-ProbeResult<HadoopReply> NameNode::oldVersionError(const QByteArray &response)
+ProbeResult<HadoopReply> NameNode::oldHadoopVersionError(const QByteArray &response)
 {
     const int version = parseOldHadoopIpcVersion(response);
     if (version == 0)

@@ -23,7 +23,7 @@ public:
     /// Returns whether the host name could not be resolved.
     bool isHostUnresolved() const { return m_socket.failure() == SocketFailure::NoAddress; }
     /// Returns whether the server accepted the connection but sent nothing.
-    bool hasServerSentNothing() const { return m_socket.failure() == SocketFailure::Silent; }
+    bool isServerSilent() const { return m_socket.failure() == SocketFailure::Silent; }
 
 private:
     ProbeResult<HadoopReply> readReply(int callId);
@@ -32,7 +32,7 @@ private:
         return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
     }
     ProbeResult<HadoopReply> notNameNodeError(const QByteArray &response);
-    ProbeResult<HadoopReply> oldVersionError(const QByteArray &response);
+    ProbeResult<HadoopReply> oldHadoopVersionError(const QByteArray &response);
 
     ProbeRun &m_run;
     ProbeSocket m_socket;

@@ -13,10 +13,10 @@ namespace {
 
 constexpr int kRequestedSessionTimeoutMs = 4000;
 constexpr qsizetype kSessionPasswordSize = 16;
-/// A connect response contains the protocol version, the timeout, the session ID and the password
-/// with its length. Since ZooKeeper 3.4 it has one more byte.
-constexpr qsizetype kPre34ConnectResponseSize = 4 + 4 + 8 + 4 + kSessionPasswordSize;
-constexpr qsizetype kConnectResponseSize = kPre34ConnectResponseSize + 1;
+/// The size of a connect response before ZooKeeper 3.4, in bytes: protocol version (4), timeout
+/// (4), session ID (8), password length (4) and session password.
+constexpr qsizetype kLegacyConnectResponseSize = 4 + 4 + 8 + 4 + kSessionPasswordSize;
+constexpr qsizetype kConnectResponseSize = kLegacyConnectResponseSize + 1;
 /// The size limit for the output of the command "srvr", which normally has a few hundred bytes.
 constexpr qsizetype kMaxStatusResponseBytes = 4096;
 
@@ -39,8 +39,8 @@ QByteArray closeSessionRequest()
     return bytes;
 }
 
-/// Returns whether the server reports that it is not serving requests. Such a server closes client
-/// connections until it has joined a quorum.
+/// Returns true if the ZooKeeper server reports "not serving requests", which means that it has not
+/// joined a quorum.
 bool lacksQuorum(ProbeRun &run, const QString &host, int port)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port);
@@ -79,7 +79,7 @@ Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix)
 {
     if (lengthPrefix.size() == 4) {
         const auto size = qFromBigEndian<qint32>(lengthPrefix.constData());
-        if (size == kPre34ConnectResponseSize || size == kConnectResponseSize)
+        if (size == kLegacyConnectResponseSize || size == kConnectResponseSize)
             return size;
     }
     return fail(Text::tr("not a response of ZooKeeper"));
@@ -88,7 +88,8 @@ Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix)
 qint64 zooKeeperSessionId(const QByteArray &response)
 {
     const char *bytes = response.constData();
-    if ((response.size() != kPre34ConnectResponseSize && response.size() != kConnectResponseSize) ||
+    if ((response.size() != kLegacyConnectResponseSize &&
+         response.size() != kConnectResponseSize) ||
         qFromBigEndian<qint32>(bytes) != 0 ||
         qFromBigEndian<qint32>(bytes + 16) != qint32(kSessionPasswordSize))
         return 0;
@@ -111,31 +112,31 @@ Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response)
     return ZooKeeperStatus{true, versionPattern.match(text).captured(1), modeMatch.captured(1)};
 }
 
-ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port)
+ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &host, int port)
 {
     ProbeSocket socket(run, host, port);
-    QByteArray responseStart;
+    QByteArray firstResponseBytes;
     if (socket.connectToHost() && socket.write(zooKeeperConnectRequest(kRequestedSessionTimeoutMs)))
-        responseStart = socket.read(4);
+        firstResponseBytes = socket.read(4);
     if (socket.failure() == SocketFailure::None) {
-        if (const Result<qsizetype> size = zooKeeperResponseSize(responseStart)) {
+        if (const Result<qsizetype> size = zooKeeperResponseSize(firstResponseBytes)) {
             if (zooKeeperSessionId(socket.read(*size)) != 0) {
                 socket.write(closeSessionRequest());
                 return socket.address();
             }
         } else {
-            responseStart += socket.readUntil("\n", 60);
+            firstResponseBytes += socket.readUntil("\n", 60);
         }
     }
     const bool isNotZooKeeperProtocol =
-        !responseStart.isEmpty() &&
+        !firstResponseBytes.isEmpty() &&
         (socket.failure() == SocketFailure::None ||
-         (socket.failure() == SocketFailure::Closed && responseStart.size() > 4));
-    const QString target = hostPort(host, port);
+         (socket.failure() == SocketFailure::Closed && firstResponseBytes.size() > 4));
+    const QString target = formatHostAndPort(host, port);
     if (isNotZooKeeperProtocol)
         return tl::unexpected(
             ProbeFault{Text::tr("%1 is not a ZooKeeper server: %2")
-                           .arg(target, describeUnexpectedResponse(responseStart, run)),
+                           .arg(target, describeUnexpectedResponse(firstResponseBytes, run)),
                        Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
         return tl::unexpected(ProbeFault{

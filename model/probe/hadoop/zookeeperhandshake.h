@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Performs the start of the ZooKeeper protocol and the command "srvr" without libzookeeper, so
-/// that the ZooKeeper and HBase connection tests can report exactly why a server does not work.
+/// Implements the ZooKeeper handshake and the status command "srvr". The code avoids libzookeeper
+/// so that the connection tests can report exactly why a server does not work.
 
 #include "probe/probe.h"
 #include "support/result.h"
@@ -23,17 +23,17 @@ struct ZooKeeperStatus {
     bool operator==(const ZooKeeperStatus &) const = default;
 };
 
-/// Returns the distinct hosts of the ZooKeeper quorum. The list is empty unless the event store is
-/// HBase.
+/// Returns the plan's ZooKeeper hosts without duplicates. Returns an empty list if the plan does
+/// not store events in HBase.
 QStringList zooKeeperQuorumHosts(const EventStorePlan &store);
 
 /// Returns a ZooKeeper connect request for a new session, including the length prefix.
 QByteArray zooKeeperConnectRequest(int timeoutMs);
-/// Returns the size in bytes from the length prefix of a connect response. Fails if no ZooKeeper
-/// connect response has that size.
+/// Decodes the length prefix of a ZooKeeper connect response, and returns the size in bytes. Fails
+/// if the size is not valid for such a response.
 Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix);
-/// Returns the session ID in a connect response without its length prefix. Returns 0 if the
-/// response is invalid or contains no session.
+/// Returns the session ID from a ZooKeeper connect response, or 0 if the response is invalid or has
+/// no session. `response` must not include the length prefix.
 qint64 zooKeeperSessionId(const QByteArray &response);
 /// Parses the response to "srvr". Fails if it is no status report, for example because the command
 /// is disabled.
@@ -41,7 +41,7 @@ Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response);
 
 /// Opens and closes a ZooKeeper session, and returns the IP address of `host`. Fails if the server
 /// cannot be reached, is not a ZooKeeper server or has no quorum.
-ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port);
+ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &host, int port);
 /// Sends the command "srvr" and returns the server's status. Fails if the server cannot be reached
 /// or the command is disabled.
 Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host, int port);

@@ -19,7 +19,7 @@ struct QuorumMember {
 };
 
 /// Returns a sentence that states how many servers the ZooKeeper quorum needs.
-QString quorumRequirementText(const QuorumMember &member)
+QString describeRequiredMajority(const QuorumMember &member)
 {
     if (member.quorumSize < 2)
         return Text::tr("It is the only server of the quorum");
@@ -66,11 +66,11 @@ void checkQuorumRole(ProbeRun &run, const QuorumMember &member)
 
 void testQuorumMember(ProbeRun &run, const QuorumMember &member)
 {
-    const ProbeResult<QString> address = readZooKeeperGreeting(run, member.host, member.port);
+    const ProbeResult<QString> address = performZooKeeperHandshake(run, member.host, member.port);
     if (!address) {
         ProbeFault fault = address.error();
         if (!fault.hint.isEmpty())
-            fault.hint.prepend(quorumRequirementText(member) + u". "_s);
+            fault.hint.prepend(describeRequiredMajority(member) + u". "_s);
         return run.failAndSkipRemaining(u"server"_s, fault,
                                         Text::tr("The server does not respond"));
     }
@@ -100,7 +100,7 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
     for (const QString &host : quorum) {
         const QuorumMember member{host, store.zookeeperPort, quorumSize};
         tasks.append({u"zookeeper"_s,
-                      hostPort(host, member.port),
+                      formatHostAndPort(host, member.port),
                       u"eventStore/zookeeperQuorum"_s,
                       {{u"server"_s, Text::tr("Server")},
                        {u"session"_s, Text::tr("Session")},

@@ -24,8 +24,8 @@ constexpr int kSessionTimeoutMs = 4000;
 
 using AnswerPromise = std::promise<ZooKeeperAnswer>;
 
-/// Fulfils and deletes the AnswerPromise that was passed to libzookeeper as `context`. The library
-/// completes each request exactly once, at the latest when the session is closed.
+/// Passes the answer to the waiting thread through the std::promise that `context` points to, and
+/// deletes the promise. This is safe because libzookeeper completes each request exactly once.
 void fulfillAnswerPromise(const void *context, const ZooKeeperAnswer &answer)
 {
     const std::unique_ptr<AnswerPromise> promise(
@@ -76,7 +76,7 @@ ZooKeeperSession::~ZooKeeperSession()
 
 Result<> ZooKeeperSession::open(const QString &address, int port)
 {
-    const QString server = hostPort(address, port);
+    const QString server = formatHostAndPort(address, port);
     m_handle =
         zookeeper_init2(server.toUtf8().constData(), onSessionStateChanged, kSessionTimeoutMs,
                         nullptr, m_connectedSemaphore.get(), 0, discardLogMessage);
@@ -86,7 +86,7 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
         [this](int timeoutMs) { return m_connectedSemaphore->tryAcquire(1, timeoutMs); });
     if (m_isServerUnresponsive)
         return fail(Text::tr("%1 does not open a session within %2")
-                        .arg(server, secondsText(m_run.budget())));
+                        .arg(server, formatSeconds(m_run.budget())));
     return {};
 }
 
@@ -104,7 +104,7 @@ ZooKeeperSession::awaitResponse(const QString &path,
         })) {
         m_isServerUnresponsive = true;
         return fail(Text::tr("ZooKeeper did not respond for %1 within %2")
-                        .arg(path, secondsText(m_run.budget())));
+                        .arg(path, formatSeconds(m_run.budget())));
     }
     const ZooKeeperAnswer answer = future.get();
     m_wasAccessDenied = answer.code == ZNOAUTH;

@@ -16,8 +16,7 @@ namespace das {
 
 struct ZooKeeperAnswer;
 
-/// A libzookeeper session with one server, whose calls end when the time budget of the ProbeRun
-/// expires.
+/// A libzookeeper session with one server. All calls give up when the connection test times out.
 class ZooKeeperSession {
 public:
     explicit ZooKeeperSession(ProbeRun &run) : m_run(run) {}
@@ -37,8 +36,8 @@ public:
     bool wasAccessDenied() const { return m_wasAccessDenied; }
 
 private:
-    /// Calls `sendRequest` with a callback context and waits for the response. Returns std::nullopt
-    /// if the znode does not exist, and fails on a timeout or any other error.
+    /// Sends a request and waits for ZooKeeper's response. Returns std::nullopt if the znode does
+    /// not exist. Fails on a timeout or any other error.
     Result<std::optional<ZooKeeperAnswer>>
     awaitResponse(const QString &path, const std::function<int(const void *context)> &sendRequest);
 

@@ -26,7 +26,7 @@ namespace {
 /// A host name that occurs in the plan.
 struct PlannedHostName {
     QString name;
-    /// The key of the first plan setting that contains the host name, such as "eventStore/hdfs".
+    /// The path of the first plan setting that contains the host name, such as "eventStore/hdfs".
     QString settingKey;
     /// The IP address that the plan assigns to the name. Empty if it assigns none.
     QString plannedAddress;
@@ -65,10 +65,9 @@ bool resolvesToPlannedAddress(const PlannedHostName &name, const HostLookupResul
     });
 }
 
-/// Returns whether the name resolves to a loopback address although the plan assigns another
-/// address. checkLoopback() reports this case.
-bool isLoopbackDespitePlannedAddress(const PlannedHostName &name,
-                                     const HostLookupResult &lookupResult)
+/// Returns true if the name resolves only to loopback addresses such as 127.0.1.1, although the
+/// plan gives it a non-loopback address.
+bool isUnexpectedLoopback(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
     return !name.plannedAddress.isEmpty() && !isLoopback(name.plannedAddress) &&
            isLoopbackOnly(lookupResult);
@@ -84,9 +83,8 @@ CheckResult unresolvedNameResult(const PlannedHostName &name, const HostLookupRe
         return {ProbeStatus::Warned, summary,
                 Text::tr("Each node gets the line “%1 %2” in its hosts file")
                     .arg(name.plannedAddress, name.name)};
-    // A name without a planned IP address usually belongs to an external service, such as a
-    // database server. The failed lookup is only a warning here, because the connection test of
-    // that service reports it as an error.
+    // This is only a warning, because the name usually belongs to an external service such as a
+    // database. That service has its own connection test, which reports the failure as an error.
     return {ProbeStatus::Warned, summary,
             Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
 }
@@ -128,13 +126,14 @@ QList<PlannedHostName> plannedHostNames(const ClusterPlan &plan)
     return names;
 }
 
-/// Checks that the name resolves, and that it resolves to its planned address if it has one.
+/// Checks that the host name resolves. If the plan gives an IP address for the name, the result
+/// must match that address.
 CheckResult checkForwardLookup(const PlannedHostName &name, const HostLookupResult &lookupResult)
 {
     if (lookupResult.addresses.isEmpty())
         return unresolvedNameResult(name, lookupResult);
     const QString joinedAddresses = lookupResult.addresses.join(", "_L1);
-    if (isLoopbackDespitePlannedAddress(name, lookupResult))
+    if (isUnexpectedLoopback(name, lookupResult))
         return {ProbeStatus::Skipped, Text::tr("It is this computer itself")};
     if (!name.plannedAddress.isEmpty() && !resolvesToPlannedAddress(name, lookupResult))
         return {ProbeStatus::Failed,
@@ -181,7 +180,7 @@ CheckResult checkLoopback(const PlannedHostName &name, const HostLookupResult &l
                 Text::tr("This is correct only if everything runs on one host")};
     if (lookupResult.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
-    if (isLoopbackDespitePlannedAddress(name, lookupResult))
+    if (isUnexpectedLoopback(name, lookupResult))
         return {
             ProbeStatus::Failed,
             Text::tr(
@@ -205,10 +204,10 @@ const QString kReverseLookupCheckId = u"reverse"_s;
 const QString kLoopbackCheckId = u"loopback"_s;
 const QString kPortsCheckId = u"ports"_s;
 
-/// Resolves host names for all tasks of one plan, which run in parallel.
+/// A thread-safe host name resolver that gives up after several timeouts in a row.
 ///
-/// If the name server of this computer does not respond, every lookup waits for the full timeout.
-/// After several timeouts in a row, the remaining names are reported as unanswered at once.
+/// Later lookups then fail immediately. Otherwise, a dead DNS server would make every lookup wait
+/// for the full timeout.
 class FailFastResolver {
 public:
     HostLookupResult resolve(const QString &name, const ProbeRun &run);
@@ -264,7 +263,7 @@ void testHostName(const PlannedHostName &name, FailFastResolver &resolver, Probe
 }
 
 /// Formats ports as a comma-separated list, such as "9443 (Web console and services (HTTPS))".
-QString portsText(const QList<EffectivePort> &ports)
+QString formatPortList(const QList<EffectivePort> &ports)
 {
     QStringList portDescriptions;
     for (const EffectivePort &port : ports)
@@ -280,9 +279,8 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
     return portNumberArray;
 }
 
-/// Returns the process ID of the DAS server that runs in the node's installation folder, or 0 if
-/// none runs. `startScriptPath` is the relative path of the start script, and is used to locate
-/// wso2carbon.pid.
+/// Returns the process ID of the node's running DAS server, or 0 if the server is not running.
+/// Reads wso2carbon.pid from the installation folder, or from the folder above the start script.
 qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
@@ -304,14 +302,14 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
     if (const qint64 pid = runningServerPid(node, startScriptPath))
         return run.report(kPortsCheckId, ProbeStatus::Warned,
                           Text::tr("%1 is already running (process %2) and uses %3")
-                              .arg(node.id, QString::number(pid), portsText(occupiedPorts)),
+                              .arg(node.id, QString::number(pid), formatPortList(occupiedPorts)),
                           Text::tr("Stop it before its files are replaced"), facts);
     const bool isRequiredPortTaken = std::ranges::any_of(
         occupiedPorts, [](const EffectivePort &port) { return port.audience != "none"_L1; });
     run.report(
         kPortsCheckId, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")
-            .arg(node.id, portsText(occupiedPorts)),
+            .arg(node.id, formatPortList(occupiedPorts)),
         Text::tr("Find it with “ss -ltnp” and stop it, or use another port or port offset for %1")
             .arg(node.id),
         facts);
@@ -344,7 +342,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
         const NodePlan &node = input.plan.nodes[i];
         if (!isLocalAddress(node.ip, localAddresses))
             continue;
-        const auto runPortTest =
+        const auto testNodePorts =
             [node, startScriptPath = input.profile->launcher,
              ports = effectivePorts(*input.profile, input.plan, node)](ProbeRun &probeRun) {
                 testPorts(node, ports, startScriptPath, probeRun);
@@ -355,7 +353,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
                       {{kPortsCheckId, Text::tr("Free ports")}},
                       {},
                       {},
-                      runPortTest});
+                      testNodePorts});
     }
     return tasks;
 }

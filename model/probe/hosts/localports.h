@@ -16,9 +16,8 @@ bool isPortTaken(const QString &address, int port);
 /// Returns whether `address` is a loopback address or one of this computer's `localAddresses`.
 bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddresses);
 
-/// Returns the ports of the node that are already in use on this computer. The Hazelcast port is
-/// tested only at the node's own address (facts: clustering, port), and the other ports at all
-/// addresses.
+/// Returns the node's ports that are already in use on this computer. Most ports are tested on all
+/// network interfaces, but the Hazelcast port only on the node's address (facts: clustering, port).
 QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node);
 
 } // namespace das

@@ -18,25 +18,25 @@ namespace {
 QString findJavaExecutable()
 {
     const QString javaHome = qEnvironmentVariable("JAVA_HOME");
-    const QString javaFromJavaHome =
+    const QString javaHomeExecutable =
         javaHome.isEmpty() ? QString()
                            : QStandardPaths::findExecutable(u"java"_s, {javaHome + u"/bin"_s});
-    return javaFromJavaHome.isEmpty() ? QStandardPaths::findExecutable(u"java"_s)
-                                      : javaFromJavaHome;
+    return javaHomeExecutable.isEmpty() ? QStandardPaths::findExecutable(u"java"_s)
+                                        : javaHomeExecutable;
 }
 
-/// Returns the datasources that the JDBC test opens: one for each combination of URL and user.
-/// Omits missing databases, and the local registries of all nodes but the first.
+/// Returns the datasources to test, one for each combination of URL and user. Although each node
+/// has its own registry database, only the first node's database is tested.
 QList<PlannedDatasource> datasourcesToOpen(const ProbeInput &input,
                                            const QStringList &databasesToSkip)
 {
     QList<PlannedDatasource> datasources;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
         const bool isDuplicate = std::ranges::any_of(
-            datasources, [&datasource](const PlannedDatasource &testedDatasource) {
-                return testedDatasource.purpose == datasource.purpose ||
-                       (testedDatasource.url == datasource.url &&
-                        testedDatasource.user == datasource.user);
+            datasources, [&datasource](const PlannedDatasource &selectedDatasource) {
+                return selectedDatasource.purpose == datasource.purpose ||
+                       (selectedDatasource.url == datasource.url &&
+                        selectedDatasource.user == datasource.user);
             });
         if (!isDuplicate && !databasesToSkip.contains(datasource.database))
             datasources.append(datasource);
@@ -48,8 +48,9 @@ QByteArray encodeJdbcHelperInput(const DatabaseConnection &server,
                                  const QList<PlannedDatasource> &datasources)
 {
     QStringList inputLines{server.driverClass, server.type->validationQuery};
-    for (const PlannedDatasource &testedDatasource : datasources)
-        inputLines += {testedDatasource.url, testedDatasource.user, testedDatasource.password};
+    for (const PlannedDatasource &selectedDatasource : datasources)
+        inputLines +=
+            {selectedDatasource.url, selectedDatasource.user, selectedDatasource.password};
     QByteArray input;
     for (const QString &value : inputLines + QStringList(QString()))
         input += value.toUtf8().toBase64() + '\n';
@@ -57,7 +58,7 @@ QByteArray encodeJdbcHelperInput(const DatabaseConnection &server,
 }
 
 CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
-                              const PlannedDatasource &testedDatasource,
+                              const PlannedDatasource &selectedDatasource,
                               const QStringList &responseFields)
 {
     if (responseFields.value(1) == "UnsupportedClassVersionError"_L1)
@@ -66,10 +67,10 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
                 Text::tr("Choose a driver for the Java version of the nodes")};
     return {ProbeStatus::Failed,
             Text::tr("%1 cannot connect to %2 as %3: %4")
-                .arg(jar, testedDatasource.database, testedDatasource.user,
+                .arg(jar, selectedDatasource.database, selectedDatasource.user,
                      run.redacted(responseFields.value(2))),
             Text::tr("The servers will use the same driver, URL and user: %1")
-                .arg(run.redacted(testedDatasource.url))};
+                .arg(run.redacted(selectedDatasource.url))};
 }
 
 } // namespace
@@ -117,7 +118,7 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
             ProbeStatus::Failed,
             Text::tr("%1 cannot connect to %2 within %3")
                 .arg(jar.fileName(), datasources[responseRows.size()].database,
-                     secondsText(run.budget())),
+                     formatSeconds(run.budget())),
             Text::tr("Check the load of the server, or allow more time for the test")};
     const QStringList serverInfoFields = responseRows.first();
     return CheckResult{ProbeStatus::Passed,

@@ -10,11 +10,10 @@
 
 namespace das {
 
-/// Opens the plan's datasources on one server with the plan's JDBC driver, as the nodes will.
+/// Tests the database connections to one server with the same JDBC driver that the nodes will use.
 ///
-/// Skips `databasesToSkip`. If `relayPort` is not 0, connects to that port of 127.0.0.1 instead of
-/// the server. Returns std::nullopt if Java, the driver jar or the Java helper class is missing, or
-/// if there is no datasource to open.
+/// If `relayPort` is not 0, connects through the local proxy on that port. Returns std::nullopt if
+/// there is nothing to test, or if Java, the driver jar or DasSetupJdbc.class is missing.
 std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeInput &input,
                                               const QStringList &databasesToSkip = {},
                                               int relayPort = 0);

@@ -42,7 +42,7 @@ bool dropCreatedTables(MySqlSession &session, const QStringList &statements)
 
 Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringList &createdDatabases)
 {
-    const auto handshake = readMySqlGreeting(run, input.plan.connection());
+    const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
         return failWithFault(handshake.error());
     if (!handshake->greeting.offersTls &&
@@ -51,11 +51,11 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
             Text::tr("The URL parameters require encryption, which the server does not support"));
     MySqlSession session(run);
     if (!session.open(mySqlCredentials(input, *handshake)))
-        return failWithFault(sessionFault(session, input, run));
+        return failWithFault(describeMySqlFailure(session, input, run));
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return failWithFault(sessionFault(session, input, run));
+        return failWithFault(describeMySqlFailure(session, input, run));
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         if (!server->findSchemaName(database.name).isEmpty())
             continue;
@@ -65,7 +65,7 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
             createdDatabases.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)
-            return failWithFault(sessionFault(session, input, run));
+            return failWithFault(describeMySqlFailure(session, input, run));
     }
     return {};
 }
@@ -77,7 +77,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     ProbeInput datasourceInput = input;
     datasourceInput.plan.connection().user = datasource.user;
     datasourceInput.secrets.insert(kDatabasePasswordName, datasource.password);
-    const auto handshake = readMySqlGreeting(run, datasourceInput.plan.connection());
+    const auto handshake = performMySqlHandshake(run, datasourceInput.plan.connection());
     if (!handshake)
         return failWithFault(handshake.error());
     MySqlSession session(run);
@@ -85,7 +85,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         quotedIdentifier(*datasourceInput.plan.connection().type, datasource.database);
     if (!session.open(mySqlCredentials(datasourceInput, *handshake)) ||
         !session.query(u"USE "_s + name))
-        return failWithFault(sessionFault(session, datasourceInput, run));
+        return failWithFault(describeMySqlFailure(session, datasourceInput, run));
     // A MySQL lock keeps two DAS Setup processes from creating the same tables at once. Without the
     // lock, one process would fail, and its cleanup would drop the tables that the other had
     // created.
@@ -95,7 +95,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     const QString tableCount = firstCell(session.query(
         u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"_s));
     if (tableCount.isEmpty())
-        return failWithFault(sessionFault(session, datasourceInput, run));
+        return failWithFault(describeMySqlFailure(session, datasourceInput, run));
     if (tableCount != "0"_L1)
         return false;
     // NO_ZERO_DATE is turned off for this session, because dbscripts/mysql.sql uses zero dates as
@@ -114,7 +114,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     for (const QString &statement : *scriptStatements) {
         if (session.query(statement))
             continue;
-        Error error = failWithFault(sessionFault(session, datasourceInput, run)).value();
+        Error error = failWithFault(describeMySqlFailure(session, datasourceInput, run)).value();
         if (!dropCreatedTables(session, *scriptStatements))
             error.message +=
                 u". "_s +

@@ -4,15 +4,16 @@
 
 namespace das {
 
-/// Creates the missing databases of the plan and appends their names to `createdDatabases`.
+/// Creates the plan's missing databases and appends their names to `createdDatabases`. Fails if the
+/// connection, the sign-in or an SQL statement fails.
 ///
-/// Each database gets a character set that works with the product's table scripts
-/// (facts: databases, mysql scripts). Fails if the connection, the sign-in or a statement fails.
+/// The character sets are chosen to suit the product's tables (facts: databases, mysql scripts).
 Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input,
                               QStringList &createdDatabases);
 
-/// Implements DatabaseClient::createTables for MySQL and MariaDB. Also fails if another process is
-/// still creating the tables after 30 seconds.
+/// Creates the product's tables in an empty MySQL or MariaDB database. Returns false if tables
+/// already exist. Fails on a database error, or if another process is still creating the tables
+/// after 30 seconds.
 Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
                                const PlannedDatasource &datasource,
                                const TableStatementsProvider &statements);

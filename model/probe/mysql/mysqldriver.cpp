@@ -25,8 +25,8 @@ CheckResult checkMariaDbDriver(const JarInfo &jar, const QString &urlOptions)
     return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
 }
 
-/// Checks that the JDBC driver class is set and belongs to the driver jar. Returns a result with an
-/// empty summary if there is no problem.
+/// Checks that the plan names a JDBC driver class that matches the driver jar. The result has no
+/// message if the check passes.
 CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
 {
     if (driverClass.isEmpty())
@@ -43,8 +43,8 @@ CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
     return {};
 }
 
-/// Returns the oldest Connector/J version that can connect to the server, or a null version if all
-/// can. Older drivers query variables that MySQL 8 has removed, or do not use TLS 1.2.
+/// Returns the oldest Connector/J version that works with the server, or a null version if any
+/// version works. Old drivers are incompatible with MySQL 8 and with servers that need TLS 1.2.
 QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &server)
 {
     const QVersionNumber serverVersion = server.version.reportedVersion();
@@ -66,7 +66,7 @@ QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &
 }
 
 /// Returns whether the server offers TLS 1.0 or 1.1, which Java accepted before 8u291.
-bool offersTlsBelow12(const MySqlServer &server)
+bool offersLegacyTls(const MySqlServer &server)
 {
     const QStringList versions = server.variables.value(u"tls_version"_s).split(u',');
     return versions.first().isEmpty() || std::ranges::any_of(versions, [](const QString &version) {
@@ -86,7 +86,7 @@ CheckResult driverTooOldResult(const MySqlServer &server, const JarInfo &jar,
                 Text::tr("Not every Connector/J can connect to %1").arg(server.version.text()),
                 hint};
     const bool worksOnlyWithOldJava =
-        server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersTlsBelow12(server);
+        server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersLegacyTls(server);
     return {
         worksOnlyWithOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
         worksOnlyWithOldJava
@@ -95,10 +95,10 @@ CheckResult driverTooOldResult(const MySqlServer &server, const JarInfo &jar,
         hint};
 }
 
-/// Returns whether the JDBC URL lacks allowPublicKeyRetrieval=true although the user needs it.
+/// Returns true if allowPublicKeyRetrieval=true must be added to the JDBC URL.
 ///
-/// Without TLS, the SHA-256 authentication plugins need the server's public key. The server caches
-/// a successful sign-in, so the driver may only fail after the next server restart.
+/// SHA-256 authentication without TLS needs this parameter. Because MySQL caches sign-ins, a
+/// missing parameter may go unnoticed until the server restarts.
 bool needsPublicKeyRetrieval(const ProbeInput &input, const MySqlServer &server)
 {
     return !server.isEncrypted &&

@@ -41,7 +41,7 @@ QString readIdentifier(QStringView text, qsizetype &position)
 /// Calls `visit(index)` for each character outside quotes and parentheses. Stops when `visit`
 /// returns false.
 template <typename CharVisitor>
-void forEachUnnestedChar(QStringView text, CharVisitor visit)
+void forEachTopLevelChar(QStringView text, CharVisitor visit)
 {
     QChar quote;
     int parenthesisDepth = 0;
@@ -70,7 +70,7 @@ QStringList parsePrivileges(QStringView text)
             privileges.append(name == "ALL"_L1 ? QString(kAllPrivileges) : name);
     };
     qsizetype begin = 0;
-    forEachUnnestedChar(text, [&](qsizetype i) {
+    forEachTopLevelChar(text, [&](qsizetype i) {
         if (text.at(i) == u',') {
             addPrivilege(text.sliced(begin, i - begin));
             begin = i + 1;
@@ -85,7 +85,7 @@ QStringList parsePrivileges(QStringView text)
 qsizetype indexOfOnKeyword(QStringView line)
 {
     qsizetype keywordIndex = -1;
-    forEachUnnestedChar(line, [&](qsizetype i) {
+    forEachTopLevelChar(line, [&](qsizetype i) {
         if (line.sliced(i).startsWith(" ON "_L1, Qt::CaseInsensitive))
             keywordIndex = i;
         return keywordIndex < 0;
@@ -119,9 +119,9 @@ std::optional<MySqlGrant> parseGrant(const QString &text)
     return grant;
 }
 
-bool matchesLikePattern(QStringView pattern, QStringView name, bool hasLiteralWildcards)
+bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcardsDisabled)
 {
-    if (hasLiteralWildcards)
+    if (areWildcardsDisabled)
         return pattern == name;
     // After a mismatch, matching backtracks to the last % and lets it match one more character.
     qsizetype patternIndex = 0;
@@ -152,12 +152,11 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool hasLiteralWi
     return patternIndex == pattern.size();
 }
 
-/// Returns how specific the database name pattern of a grant is, as the position of its first
-/// wildcard. For example, "das%" (3) is more specific than "d%" (1). A pattern without wildcards
-/// gets the highest value.
+/// Ranks a database name pattern by the position of its first wildcard: "das%" returns 3 and "d%"
+/// returns 1. A pattern without wildcards is the most specific and ranks highest.
 qsizetype patternSpecificity(const QString &pattern, const GrantMatchRules &matchRules)
 {
-    if (matchRules.hasLiteralWildcards)
+    if (matchRules.areWildcardsDisabled)
         return std::numeric_limits<qsizetype>::max();
     for (qsizetype i = 0; i < pattern.size(); ++i) {
         if (pattern.at(i) == u'\\')
@@ -216,8 +215,8 @@ bool grantCovers(const QString &pattern, const QString &database, const GrantMat
 {
     return matchRules.ignoreCase
                ? matchesLikePattern(pattern.toLower(), database.toLower(),
-                                    matchRules.hasLiteralWildcards)
-               : matchesLikePattern(pattern, database, matchRules.hasLiteralWildcards);
+                                    matchRules.areWildcardsDisabled)
+               : matchesLikePattern(pattern, database, matchRules.areWildcardsDisabled);
 }
 
 QStringList missingPrivileges(const QList<MySqlGrant> &grants, const QString &database,

@@ -27,7 +27,7 @@ struct GrantMatchRules {
     /// True if the server variable lower_case_table_names is not 0.
     bool ignoreCase = false;
     /// True if MySQL 8 has partial_revokes on, which makes _ and % ordinary characters.
-    bool hasLiteralWildcards = false;
+    bool areWildcardsDisabled = false;
 };
 
 /// Parses the lines of SHOW GRANTS. Skips lines that apply to neither a database nor the server.
@@ -38,8 +38,8 @@ QList<MySqlGrant> parseGrants(const QStringList &lines);
 bool grantCovers(const QString &pattern, const QString &database,
                  const GrantMatchRules &matchRules);
 
-/// Returns those of `requiredPrivileges` that the user lacks on `database`. If several database
-/// name patterns in `grants` match, only the most specific one counts, as in MySQL itself.
+/// Returns the required privileges that the user lacks on the database. As in MySQL, only the most
+/// specific grant counts if several database name patterns match.
 QStringList missingPrivileges(const QList<MySqlGrant> &grants, const QString &database,
                               const QStringList &requiredPrivileges,
                               const GrantMatchRules &matchRules);

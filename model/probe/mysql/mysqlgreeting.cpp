@@ -79,12 +79,14 @@ qsizetype greetingLength(const QByteArray &header)
 
 Result<MySqlGreeting> parseGreeting(const QByteArray &body)
 {
-    // The greeting contains the protocol version, the server version, a NUL, the thread ID, 8 bytes
-    // of the challenge, a filler and the capabilities. MySQL 4.1 and later add the character set,
-    // the status, more capabilities, the challenge length, 10 reserved bytes, the rest of the
-    // challenge and the name of the authentication plugin.
+    // The fields of a MySQL greeting packet, with their sizes in bytes:
+    // - protocol version (1), NUL-terminated server version
+    // - thread ID (4), challenge part 1 (8), filler (1)
+    // - capabilities (2), character set (1), status (2), more capabilities (2)
+    // - challenge length (1), reserved (10), challenge part 2, authentication plugin name
+    // Before MySQL 4.1, the packet ends after the first capabilities field.
     constexpr qsizetype kBytesBeforeCapabilities = 4 + 8 + 1;
-    constexpr qsizetype kBytesBeforeChallenge = 2 + 1 + 2 + 2 + 1 + 10;
+    constexpr qsizetype kCapabilitiesToChallengeBytes = 2 + 1 + 2 + 2 + 1 + 10;
     const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
     if (body.size() >= 3 && body.front() == kErrorPacketMarker)
         return parseErrorPacket(body);
@@ -98,7 +100,7 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
     greeting.versionText = QString::fromUtf8(body.mid(1, versionEndOffset - 1));
     greeting.version = mySqlVersion(greeting.versionText);
     greeting.offersTls = (readUInt16(body, capabilitiesOffset) & kTlsCapabilityFlag) != 0;
-    const qsizetype challengeOffset = capabilitiesOffset + kBytesBeforeChallenge;
+    const qsizetype challengeOffset = capabilitiesOffset + kCapabilitiesToChallengeBytes;
     if (body.size() < challengeOffset)
         return greeting;
     const quint32 upperCapabilityFlags = quint32(readUInt16(body, capabilitiesOffset + 5)) << 16;

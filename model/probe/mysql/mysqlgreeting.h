@@ -24,7 +24,7 @@ struct MySqlVersion {
 
     /// Returns whether the server is MySQL (not MariaDB) of at least the given version.
     bool isMySqlAtLeast(int minMajor, int minMinor) const;
-    /// Returns the version as a JDBC driver reads it, which is 5.5.5 for MariaDB 10.
+    /// Returns the version that a JDBC driver sees. MariaDB 10 presents itself as version 5.5.5.
     QVersionNumber reportedVersion() const;
     /// Returns the product and version for display, such as "MySQL 8.0.36" or "MariaDB 10.11.6".
     QString text() const;
@@ -32,8 +32,8 @@ struct MySqlVersion {
 /// Parses a version text such as "8.0.36" or "5.5.5-10.11.6-MariaDB". Missing numbers are 0.
 MySqlVersion mySqlVersion(QStringView text);
 
-/// The first packet from a MySQL server: a protocol 10 greeting, or an error that refuses the
-/// connection.
+/// The first packet that a MySQL server sends: either its handshake or a "connection refused"
+/// error.
 struct MySqlGreeting {
     MySqlVersion version;
     /// The version text exactly as the server sent it.

@@ -20,8 +20,8 @@ void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlG
                 {u"offersTls"_s, greeting.offersTls}});
 }
 
-/// Reports the encryption check for a server without TLS. Returns false if the URL parameters
-/// require TLS, in which case the remaining checks are skipped.
+/// Reports that the server does not offer TLS. If the JDBC URL requires TLS, skips the remaining
+/// checks and returns false.
 bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
 {
     const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
@@ -72,10 +72,10 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                       "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
             {}, facts);
     else
-        reportEncrypted(run, tlsMode, version,
-                        Text::tr("Import it into Java's truststore on each node, or add "
-                                 "verifyServerCertificate=false to the JDBC URL"),
-                        facts);
+        reportEncryptedConnection(run, tlsMode, version,
+                                  Text::tr("Import it into Java's truststore on each node, or add "
+                                           "verifyServerCertificate=false to the JDBC URL"),
+                                  facts);
 }
 
 /// Returns whether the user can sign in if the connection is encrypted.
@@ -91,7 +91,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
 {
     const MySqlCredentials credentials = mySqlCredentials(input, handshake);
     const unsigned code = session.errorCode();
-    ProbeFault fault = sessionFault(session, input, run);
+    ProbeFault fault = describeMySqlFailure(session, input, run);
     constexpr unsigned kTlsRequiredError = 3159;
     if ((code == 1045 || code == kTlsRequiredError) && handshake.greeting.offersTls &&
         !credentials.useTls && wouldSignInWithTls(run, credentials))
@@ -105,7 +105,8 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
                              {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
-/// Signs in and reports the encryption check. On failure, reports the error and returns false.
+/// Signs in and reports whether the connection is encrypted. On failure, reports the error and
+/// returns false.
 bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
             MySqlSession &session)
 {
@@ -115,7 +116,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         return false;
     const bool isSignedIn = session.open(mySqlCredentials(input, handshake));
     if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.failAndSkipRemaining(kTlsCheckId, sessionFault(session, input, run),
+        run.failAndSkipRemaining(kTlsCheckId, describeMySqlFailure(session, input, run),
                                  Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
@@ -142,7 +143,7 @@ void reportServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServe
 
 void testMySql(ProbeRun &run, const ProbeInput &input)
 {
-    const auto handshake = readMySqlGreeting(run, input.plan.connection());
+    const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
         return run.failAndSkipRemaining(kServerCheckId, handshake.error(),
                                         Text::tr("Requires the server"));
@@ -153,7 +154,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.failAndSkipRemaining(kSignInCheckId, sessionFault(session, input, run),
+        return run.failAndSkipRemaining(kSignInCheckId, describeMySqlFailure(session, input, run),
                                         Text::tr("Requires the sign-in"),
                                         {{u"errorCode"_s, int(session.errorCode())}});
     run.report(kSignInCheckId, ProbeStatus::Passed,

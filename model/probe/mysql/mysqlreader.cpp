@@ -41,8 +41,8 @@ bool readUserAndServerTime(MySqlSession &session, const ProbeRun &run, MySqlServ
     return true;
 }
 
-/// Reads the authentication plugin of the signed-in user into `server`. If the query does not
-/// reveal the plugin, `server` keeps the server's default plugin.
+/// Sets `server.authPlugin` to the authentication plugin of the signed-in user. Leaves the value
+/// unchanged if the plugin cannot be queried.
 void readAuthPlugin(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
 {
     static const QRegularExpression pluginPattern(u"IDENTIFIED (?:WITH|VIA) '?(\\w+)"_s);

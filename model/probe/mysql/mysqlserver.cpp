@@ -19,10 +19,10 @@ QString quotedAccount(const QString &account)
 }
 
 /// Returns `database`.* for the ON clause of a GRANT statement, with _ and % escaped.
-QString grantOnClauseTarget(const QString &database, const GrantMatchRules &matchRules)
+QString quotedGrantTarget(const QString &database, const GrantMatchRules &matchRules)
 {
     QString escapedDatabaseName = database;
-    if (!matchRules.hasLiteralWildcards)
+    if (!matchRules.areWildcardsDisabled)
         escapedDatabaseName.replace(u'_', u"\\_"_s).replace(u'%', u"\\%"_s);
     return u'`' + escapedDatabaseName.replace(u'`', u"``"_s) + u"`.*"_s;
 }
@@ -73,14 +73,14 @@ int MySqlServer::number(const QString &variable) const
 
 GrantMatchRules MySqlServer::grantMatchRules() const
 {
-    return {ignoresCase(), isOn(u"partial_revokes"_s)};
+    return {hasCaseInsensitiveNames(), isOn(u"partial_revokes"_s)};
 }
 
 QString MySqlServer::findSchemaName(const QString &name) const
 {
     if (schemas.contains(name))
         return name;
-    for (auto it = schemas.cbegin(); ignoresCase() && it != schemas.cend(); ++it) {
+    for (auto it = schemas.cbegin(); hasCaseInsensitiveNames() && it != schemas.cend(); ++it) {
         if (it.key().compare(name, Qt::CaseInsensitive) == 0)
             return it.key();
     }
@@ -90,9 +90,9 @@ QString MySqlServer::findSchemaName(const QString &name) const
 bool MySqlServer::supportsLongKeys() const
 {
     const QString defaultRowFormat = variables.value(u"innodb_default_row_format"_s).toLower();
-    const bool formatAllowsLongKeys =
+    const bool rowFormatAllowsLongKeys =
         defaultRowFormat == "dynamic"_L1 || defaultRowFormat == "compressed"_L1;
-    return formatAllowsLongKeys &&
+    return rowFormatAllowsLongKeys &&
            (!variables.contains(u"innodb_large_prefix"_s) || isOn(u"innodb_large_prefix"_s));
 }
 
@@ -110,13 +110,13 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
             serverDatabases.fixHint =
                 Text::tr("Ask an administrator to run the SQL of das-setup databases, "
                          "and then: GRANT ALL PRIVILEGES ON %1 TO %2")
-                    .arg(grantOnClauseTarget(database.name, server.grantMatchRules()),
+                    .arg(quotedGrantTarget(database.name, server.grantMatchRules()),
                          quotedAccount(server.account));
         }
     }
     const CheckResult existenceResult = checkDatabasesExist(input, serverDatabases);
     const QString collidingNames =
-        server.ignoresCase() ? findCaseCollision(databasesInPlan) : QString();
+        server.hasCaseInsensitiveNames() ? findCaseCollision(databasesInPlan) : QString();
     return collidingNames.isEmpty()
                ? existenceResult
                : caseCollisionResult(server, collidingNames, existenceResult.facts);
@@ -148,7 +148,7 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
         Text::tr("%1 needs the privileges %2 on %3")
             .arg(server.account, allMissingPrivileges.join(u", "_s), abbreviatedList(databases)),
         Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")
-            .arg(grantOnClauseTarget(databases.first(), server.grantMatchRules()),
+            .arg(quotedGrantTarget(databases.first(), server.grantMatchRules()),
                  quotedAccount(server.account)),
         facts};
 }

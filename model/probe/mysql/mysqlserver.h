@@ -49,7 +49,7 @@ struct MySqlServer {
     bool isOn(const QString &variable) const;
     /// Returns the value of a numeric server variable, or 0 for an unknown variable.
     int number(const QString &variable) const;
-    bool ignoresCase() const { return number(u"lower_case_table_names"_s) != 0; }
+    bool hasCaseInsensitiveNames() const { return number(u"lower_case_table_names"_s) != 0; }
     GrantMatchRules grantMatchRules() const;
     /// Returns the database name as the server spells it, which may differ in case from `name`.
     /// Returns an empty string if the user cannot see such a database.
@@ -63,11 +63,11 @@ struct MySqlServer {
 CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the user has the privileges to create and use the tables.
 CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
-/// Checks that the character sets of the databases work with the table scripts and the size limits
-/// of index keys (facts: databases, character sets).
+/// Checks that the product's tables can be created with each database's character set. Multi-byte
+/// character sets can make index keys too long (facts: databases, character sets).
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
-/// Checks read-only mode, sql_mode, multi-primary replication, the server's clock, and whether a
-/// table script was interrupted.
+/// Checks the server for read-only mode, an unsuitable sql_mode, multi-primary replication, clock
+/// skew and incomplete sets of tables.
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the server allows as many connections as the connection pools of all nodes may open
 /// (facts: databases, connections).

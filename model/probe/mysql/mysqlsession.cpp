@@ -36,9 +36,9 @@ MySqlSession::MySqlSession(const ProbeRun &run) : m_run(run)
     initializeMySqlLibrary();
     m_mysql = mysql_init(nullptr);
     Q_CHECK_PTR(m_mysql);
-    const unsigned localInfileDisabled = 0;
+    const unsigned allowLocalInfile = 0;
     mysql_options(m_mysql, MYSQL_OPT_NONBLOCK, nullptr);
-    mysql_options(m_mysql, MYSQL_OPT_LOCAL_INFILE, &localInfileDisabled);
+    mysql_options(m_mysql, MYSQL_OPT_LOCAL_INFILE, &allowLocalInfile);
     mysql_options(m_mysql, MYSQL_OPT_MAX_ALLOWED_PACKET, &kMaxPacketLength);
     mysql_options(m_mysql, MYSQL_SET_CHARSET_NAME, "utf8mb4");
     mysql_options(m_mysql, MARIADB_OPT_RESTRICTED_AUTH, kAllowedAuthPlugins);
@@ -73,9 +73,8 @@ void MySqlSession::interrupt(int socketDescriptor)
     ::shutdown(socketDescriptor, SHUT_RDWR);
 }
 
-/// Returns true if the server offered TLS on an earlier connection but does not offer it on this
-/// one. This check is needed because the client library does not reliably enforce TLS. The server's
-/// greeting stays in the socket for the library to read.
+/// Detects a TLS downgrade, because the client library does not reliably enforce TLS. Peeks at the
+/// server's handshake packet and returns true if the server has stopped offering TLS.
 bool MySqlSession::isTlsNoLongerOffered()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
@@ -109,12 +108,12 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
         m_watchdogSocket = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
         m_watchdog.emplace(m_run, [this] { interrupt(m_watchdogSocket); });
     }
-    bool isTlsOfferVerified = !credentials.useTls;
+    bool isTlsCheckDone = !credentials.useTls;
     while (events != 0) {
         const int readyEvents = waitForSocket(events);
-        if (!isTlsOfferVerified && mysql_get_server_info(m_mysql) == nullptr)
+        if (!isTlsCheckDone && mysql_get_server_info(m_mysql) == nullptr)
             m_isTlsNoLongerOffered = isTlsNoLongerOffered();
-        isTlsOfferVerified = true;
+        isTlsCheckDone = true;
         if (m_isTlsNoLongerOffered)
             ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
         events = mysql_real_connect_cont(&openConnection, m_mysql, readyEvents);

@@ -24,7 +24,7 @@ struct MySqlCredentials {
     bool useTls = false;
 };
 
-/// A connection to a MySQL server whose calls end when the time budget of the ProbeRun expires.
+/// A connection to a MySQL server. All calls give up when the connection test times out.
 ///
 /// The session never sends local files or a clear-text password, even if the server requests them.
 /// Use it from one thread only.
@@ -66,8 +66,8 @@ private:
     std::atomic<bool> m_isTimeUp = false;
     /// True if the server offered TLS on an earlier connection, but not on this one.
     bool m_isTlsNoLongerOffered = false;
-    /// A duplicate of the socket descriptor, with which the watchdog interrupts a blocked call. It
-    /// stays valid when the client library closes its own descriptor.
+    /// A duplicate of the socket descriptor, used to interrupt a blocked call. A duplicate is
+    /// needed because the client library may close the original descriptor.
     int m_watchdogSocket = -1;
     std::optional<Watchdog> m_watchdog;
 };

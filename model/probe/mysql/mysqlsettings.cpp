@@ -17,11 +17,11 @@ namespace {
 
 /// Combines the issues that one check found into a single result with the worst status. Returns a
 /// passed result if `issues` is empty.
-CheckResult combineIssues(const QList<CheckResult> &issues, const QString &passedSummary,
-                          const QString &passedHint, const QJsonObject &facts)
+CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
+                          const QString &successHint, const QJsonObject &facts)
 {
     if (issues.isEmpty())
-        return {ProbeStatus::Passed, passedSummary, passedHint, facts};
+        return {ProbeStatus::Passed, successSummary, successHint, facts};
     CheckResult combinedResult{ProbeStatus::Warned, {}, {}, facts};
     QStringList summaries;
     QStringList hints;
@@ -72,9 +72,8 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
     return false;
 }
 
-/// Returns whether the product stores events in MyISAM tables (facts: databases, kinds of table).
-/// Up to DAS 3.0.1, all event data is stored in MyISAM tables. Later versions use MyISAM only for
-/// the write-optimised event store.
+/// Returns whether events will be stored in MyISAM tables. Up to DAS 3.0.1 they always are, and in
+/// later versions only if the event store is an SQL database (facts: databases, kinds of table).
 bool usesMyIsam(const ProbeInput &input)
 {
     return !profileOrEmpty(input).traits.hasWriteOptimizedStore ||
@@ -86,9 +85,9 @@ bool refusesZeroDates(const MySqlServer &server)
     return server.variables.value(u"sql_mode"_s).contains("NO_ZERO_DATE"_L1);
 }
 
-/// The length in characters of the longest index key in AN_FS_PATH, the table in which DAS 3.0.0
-/// stores file paths (facts: databases, character sets).
-constexpr int kFilePathIndexKeyLength = 256;
+/// DAS 3.0.0 stores file paths in the table AN_FS_PATH. This is the length of that table's longest
+/// index key, in characters (facts: databases, character sets).
+constexpr int kPathIndexKeyLength = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
 bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
@@ -98,16 +97,16 @@ bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &d
            database.name == input.plan.databases.eventStore.name;
 }
 
-/// Returns whether the product will create tables with ten VARCHAR(4000) columns in the database.
-/// With a multi-byte character set, such a row exceeds MySQL's limit of 65535 bytes.
+/// Returns true if DAS will create very wide tables (ten VARCHAR(4000) columns) in the database.
+/// With a multi-byte character set, these tables exceed MySQL's row size limit of 65535 bytes.
 bool hasWideRowTables(const ProbeInput &input, const PlannedDatabase &database)
 {
     return hasWideEventTables(profileOrEmpty(input)) &&
            database.tables == TableCreationMethod::Product;
 }
 
-/// Returns the issue that the character set of an existing database will cause when its tables are
-/// created, or std::nullopt if there is none.
+/// Returns an issue if the database's character set is unsuitable for the tables that are yet to be
+/// created. Otherwise returns std::nullopt.
 std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySqlServer &server,
                                              const PlannedDatabase &database)
 {
@@ -118,32 +117,31 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
-    const auto sizeLimitFailure = [&](const QString &errorCode) {
+    const auto makeSizeLimitError = [&](const QString &errorCode) {
         return CheckResult{ProbeStatus::Failed,
                            Text::tr("%1 is %2: its tables would fail with error %3")
                                .arg(database.name, characterSet, errorCode),
                            hint};
     };
     if (hasWideRowTables(input, database))
-        return sizeLimitFailure(u"1118"_s);
+        return makeSizeLimitError(u"1118"_s);
     if (storesAnalyticsFileSystem(input, database) &&
-        kFilePathIndexKeyLength * bytesPerCharacter > kMaxMyIsamKeyBytes)
-        return sizeLimitFailure(u"1071"_s);
-    // The tables that the product's Spark scripts create have keys of up to eight text columns,
-    // which are too long with a multi-byte character set (MySQL error 1071).
+        kPathIndexKeyLength * bytesPerCharacter > kMaxMyIsamKeyBytes)
+        return makeSizeLimitError(u"1071"_s);
+    // Spark scripts create tables whose keys span up to eight text columns. With a multi-byte
+    // character set, MySQL rejects such keys as too long (error 1071).
     if (database.tables == TableCreationMethod::SparkScripts)
-        return sizeLimitFailure(u"1071"_s);
+        return makeSizeLimitError(u"1071"_s);
     if (database.tables != TableCreationMethod::ServerScript)
         return {};
-    // If the server limits index keys to 767 bytes, the product's indexes are too long in a
-    // multi-byte character set. Only MySQL 5.5 with utf8 still works, because it shortens the keys
-    // automatically.
+    // With a multi-byte character set, the product's index keys exceed the 767-byte limit of older
+    // servers. MySQL 5.5 with utf8 is an exception, because it shortens the keys automatically.
     if (!server.supportsLongKeys() &&
         (bytesPerCharacter > 3 || server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6)))
-        return sizeLimitFailure(server.variables.contains(u"innodb_large_prefix"_s) &&
-                                        !server.isOn(u"innodb_large_prefix"_s)
-                                    ? u"1071"_s
-                                    : u"1709"_s);
+        return makeSizeLimitError(server.variables.contains(u"innodb_large_prefix"_s) &&
+                                          !server.isOn(u"innodb_large_prefix"_s)
+                                      ? u"1071"_s
+                                      : u"1709"_s);
     if (!profileOrEmpty(input).traits.hasStrictMySqlScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
@@ -224,7 +222,8 @@ QList<CheckResult> findClockIssues(const MySqlServer &server)
     const QString summary = server.clockAheadSeconds > 0
                                 ? Text::tr("The server's clock is %1 ahead of this computer's")
                                 : Text::tr("The server's clock is %1 behind this computer's");
-    return {{ProbeStatus::Warned, summary.arg(secondsText(std::chrono::seconds(clockSkewSeconds))),
+    return {{ProbeStatus::Warned,
+             summary.arg(formatSeconds(std::chrono::seconds(clockSkewSeconds))),
              Text::tr("Synchronize the clocks of all hosts (NTP)")}};
 }
 
@@ -242,9 +241,8 @@ QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
              Text::tr("Drop %1 and create it again before you run its script").arg(database.name)}};
 }
 
-/// Returns the warning that the server's sql_mode rejects the date 0000-00-00, which
-/// dbscripts/mysql.sql uses. The hint asks the user to run `script` manually
-/// (facts: databases, mysql scripts).
+/// Returns a warning that the user must run the table creation script by hand, because the server's
+/// sql_mode rejects the date 0000-00-00 in dbscripts/mysql.sql (facts: databases, mysql scripts).
 CheckResult zeroDateIssue(const QString &script)
 {
     const QString summary = Text::tr(
@@ -258,8 +256,8 @@ CheckResult zeroDateIssue(const QString &script)
                   .arg(script)};
 }
 
-/// Returns a hint if user names are limited to Latin letters because the user database or the
-/// connection does not use UTF-8. Returns an empty string if there is nothing to advise.
+/// Returns advice on enabling UTF-8, which user names need for non-Latin letters. Returns an empty
+/// string if UTF-8 is already enabled or cannot be used.
 QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 {
     const QString usersDatabase = server.findSchemaName(input.plan.databases.users.name);
@@ -301,19 +299,19 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
         {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
         {u"keyBytes"_s, server.supportsLongKeys() ? 3072 : 767},
         {u"databases"_s, databases}};
-    const QString passedSummary =
+    const QString successSummary =
         databases.isEmpty() ? Text::tr("The databases are missing. das-setup creates them "
                                        "with the correct character set")
                             : Text::tr("The character sets are correct");
-    return combineIssues(issues, passedSummary, userNameEncodingHint(input, server), facts);
+    return combineIssues(issues, successSummary, userNameEncodingHint(input, server), facts);
 }
 
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server)
 {
     const ProductProfile &profile = profileOrEmpty(input);
     const bool isStrictSqlMode = refusesZeroDates(server);
-    // The product's SQL script for MySQL 5.7 is not used on MySQL 5.5, which rejects tables with
-    // several columns that default to the current time.
+    // MySQL 5.5 cannot run the strict-mode variant of the table creation script, because that
+    // script gives several columns of one table the current time as their default.
     const bool usesStrictModeScript =
         isStrictSqlMode && (server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6));
     QList<CheckResult> issues = findReadOnlyIssues(server);

@@ -115,7 +115,7 @@ const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
 
 } // namespace
 
-ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConnection &mysql)
+ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseConnection &mysql)
 {
     ProbeSocket socket(run, mysql.host.trimmed(), mysql.port);
     const QByteArray header =
@@ -141,15 +141,16 @@ ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConne
 MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    return {handshake.address, mysql.port, mysql.user, connectionPassword(input),
+    return {handshake.address, mysql.port, mysql.user, mainDatabasePassword(input),
             usesTls(mysql, handshake.greeting)};
 }
 
-ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
+ProbeFault describeMySqlFailure(const MySqlSession &session, const ProbeInput &input,
+                                const ProbeRun &run)
 {
     const DatabaseConnection &mysql = input.plan.connection();
     const SignInContext signInContext{mysql.user, databaseHostAndPort(mysql),
-                                      !connectionPassword(input).isEmpty()};
+                                      !mainDatabasePassword(input).isEmpty()};
     if (run.isCancelled())
         return {Text::tr("Stopped")};
     if (session.isTimeUp())

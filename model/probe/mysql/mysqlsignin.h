@@ -17,13 +17,14 @@ struct MySqlHandshake {
 
 /// Connects to the server and reads its greeting, without signing in. Fails if the server cannot be
 /// reached, is not a MySQL server or refuses the connection.
-ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConnection &mysql);
+ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseConnection &mysql);
 
 /// Returns the address, user, password and TLS choice with which to sign in to the plan's server.
 MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake);
 
 /// Returns the user-facing description of the last failure of `session`.
-ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run);
+ProbeFault describeMySqlFailure(const MySqlSession &session, const ProbeInput &input,
+                                const ProbeRun &run);
 
 /// Returns the user-facing description of an error code of the server or the client library.
 /// Passwords in `serverMessage` must already be masked.

@@ -6,17 +6,18 @@
 
 namespace das {
 
-/// Returns the TLS mode that the URL parameters useSSL, requireSSL, verifyServerCertificate and
-/// sslMode select. `urlOptions` has the form "key=value&key=value". If only useSSL=true is set,
-/// Connector/J 5.1 verifies the certificate and later versions do not.
+/// Returns the TLS mode that JDBC URL parameters select, such as "useSSL=true&requireSSL=true".
+/// The driver version matters because useSSL=true alone verifies the certificate only in
+/// Connector/J 5.1.
 TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5 = true);
 
-/// Returns true unless the driver's jar or class name shows a Connector/J newer than 5.1.
+/// Returns whether the plan uses Connector/J 5.1 or older, judging by the driver's jar and class
+/// name. Returns true if the version is unknown.
 bool usesConnectorJ5(const DatabaseConnection &mysql);
 
-/// Returns whether the plan's JDBC driver encrypts its connection to the server that sent
-/// `greeting`. Without URL parameters, Connector/J 8 uses TLS whenever the server offers it, and
-/// Connector/J 5.1 only from server versions 5.5.45, 5.6.26 and 5.7.6 on.
+/// Returns whether the JDBC driver will use TLS with this server. By default, Connector/J 8 uses
+/// TLS whenever the server offers it. Connector/J 5.1 does so only with MySQL 5.5.45+, 5.6.26+ and
+/// 5.7.6+.
 bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting);
 
 } // namespace das

@@ -9,15 +9,14 @@ namespace das {
 
 namespace {
 
-/// Returns an SQL query that yields the text of a CREATE DATABASE statement if the database is
-/// missing, and no rows otherwise. PostgreSQL has no CREATE DATABASE IF NOT EXISTS.
-QString queryForCreateDatabaseSql(const DatabaseConnection &server,
-                                  const QList<PlannedDatasource> &datasources,
-                                  const QString &database)
+/// Emulates CREATE DATABASE IF NOT EXISTS, which PostgreSQL lacks. The returned query yields a
+/// CREATE DATABASE statement if the database is missing, and no rows otherwise.
+QString createIfMissingQuery(const DatabaseConnection &server,
+                             const QList<PlannedDatasource> &datasources, const QString &database)
 {
     DatabaseConnection ownerConnection = server;
-    // The JDBC URL parameters are cleared so that the generated SQL creates only the database. With
-    // the parameter currentSchema, it would also create a schema.
+    // The URL parameters are cleared, because "currentSchema" would add an unwanted CREATE SCHEMA
+    // statement to the generated SQL.
     ownerConnection.urlOptions.clear();
     const auto datasource = std::ranges::find(datasources, database, &PlannedDatasource::database);
     if (datasource != datasources.end())
@@ -26,9 +25,8 @@ QString queryForCreateDatabaseSql(const DatabaseConnection &server,
         .remove(u"\\gexec\n"_s);
 }
 
-/// Signs in to PostgreSQL and runs SQL statements. Fails only if the helper program das-sql or its
-/// driver is unavailable. If a statement fails, the returned value contains the error message and
-/// the results of the earlier statements.
+/// Signs in to PostgreSQL and runs SQL statements. An SQL error is stored in the returned value.
+/// The call itself fails only if the helper program das-sql or the Qt SQL driver is unavailable.
 Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseConnection &server,
                                             const PostgresHandshake &handshake,
                                             const SqlSession &session)
@@ -44,7 +42,7 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
     return sessionResult;
 }
 
-/// Returns `sessionResult`, or fails with its error if the session did not complete.
+/// Converts an SQL error in `sessionResult` to a failed Result. Otherwise returns the value as is.
 Result<SqlSessionResult> requireSuccess(const SqlSessionResult &sessionResult)
 {
     return sessionResult.error.isEmpty() ? Result<SqlSessionResult>(sessionResult)
@@ -59,13 +57,13 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     const DatabaseConnection &server = input.plan.connection();
     const QList<PlannedDatasource> datasources = plannedDatasources(input);
     const PostgresHandshakeResult handshake =
-        readPostgresGreeting(run, server, datasources, server.user);
+        performPostgresHandshake(run, server, datasources, server.user);
     if (!handshake)
         return failWithFault(handshake.error().fault);
     const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);
-    SqlSession session{handshake->database, server.user, connectionPassword(input), {}};
+    SqlSession session{handshake->database, server.user, mainDatabasePassword(input), {}};
     for (const PlannedDatabase &database : databasesInPlan)
-        session.statements.append(queryForCreateDatabaseSql(server, datasources, database.name));
+        session.statements.append(createIfMissingQuery(server, datasources, database.name));
     const Result<SqlSessionResult> creationStatements =
         runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
     if (!creationStatements)
@@ -74,8 +72,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     session.statements.clear();
     for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
         for (const QStringList &row : creationStatements->results[i]) {
-            // A database with several planned schemas occurs several times in `databasesInPlan`,
-            // but must be created only once.
+            // A database is listed once per schema, so duplicates are skipped.
             if (databasesToCreate.contains(databasesInPlan[i].name))
                 continue;
             databasesToCreate.append(databasesInPlan[i].name);
@@ -101,7 +98,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
 {
     const DatabaseConnection &server = input.plan.connection();
     const PostgresHandshakeResult handshake =
-        readPostgresGreeting(run, server, {datasource}, datasource.user);
+        performPostgresHandshake(run, server, {datasource}, datasource.user);
     if (!handshake)
         return failWithFault(handshake.error().fault);
     SqlSession session{

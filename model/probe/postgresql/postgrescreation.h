@@ -10,8 +10,8 @@ namespace das {
 Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
                                  QStringList &createdDatabases);
 
-/// Implements DatabaseClient::createTables for PostgreSQL. Also fails if the user has no schema in
-/// which tables may be created.
+/// Creates the product's tables in an empty PostgreSQL schema. Returns false if tables already
+/// exist. Fails on a database error, or if the user has no schema in which to create tables.
 Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
                                   const PlannedDatasource &datasource,
                                   const TableStatementsProvider &statements);

@@ -11,17 +11,16 @@ namespace das {
 
 namespace {
 
-/// The test inspects at most this many datasources, because a large cluster has hundreds of local
-/// registry databases.
+/// The maximum number of datasources to inspect. Each node has its own registry database, so a
+/// large cluster can have hundreds of datasources.
 constexpr qsizetype kMaxInspectedDatasources = 50;
 
-/// Reports the server check and the encryption check. Returns false if one of them failed, in which
-/// case the remaining checks are skipped.
+/// Reports whether the server responded and whether the connection is encrypted. If either check
+/// fails, skips the remaining checks and returns false.
 bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
                      const PostgresHandshakeResult &handshake)
 {
-    const PostgresHandshake &partialHandshake =
-        handshake ? *handshake : handshake.error().handshake;
+    const PostgresHandshake &handshakeInfo = handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServerCheckId) {
         run.failAndSkipRemaining(kServerCheckId, handshake.error().fault,
                                  Text::tr("Requires the server"));
@@ -36,40 +35,39 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
-    const QJsonObject facts{{u"offered"_s, partialHandshake.offersTls},
-                            {u"used"_s, !partialHandshake.tlsVersion.isEmpty()},
-                            {u"version"_s, partialHandshake.tlsVersion}};
+    const QJsonObject facts{{u"offered"_s, handshakeInfo.offersTls},
+                            {u"used"_s, !handshakeInfo.tlsVersion.isEmpty()},
+                            {u"version"_s, handshakeInfo.tlsVersion}};
     if (tlsMode.use == TlsMode::Use::Never)
         run.report(kTlsCheckId, ProbeStatus::Passed,
                    Text::tr("The URL parameters turn off encryption"), {}, facts);
-    else if (partialHandshake.tlsVersion.isEmpty())
+    else if (handshakeInfo.tlsVersion.isEmpty())
         run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
                    {}, facts);
     else
-        reportEncrypted(
-            run, tlsMode, partialHandshake.tlsVersion,
+        reportEncryptedConnection(
+            run, tlsMode, handshakeInfo.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
             facts);
     return true;
 }
 
-/// The sign-in attempts to make on one PostgreSQL server, and the errors of the users who cannot
-/// sign in.
+/// The database users to sign in as, and the errors for users whose handshake has already failed.
 struct SignInAttempts {
-    /// One session for each user whose password may safely be sent to the server.
+    /// One session for each user whose handshake succeeded.
     QList<SqlSession> sessions;
     /// One error for each user who cannot sign in.
     QList<ProbeFault> failures;
     bool needsScram = false;
 };
 
-/// Asks the server which authentication method each database user must use, and records the methods
-/// in `allUsersHandshake`. `mainUserHandshake` already contains the response for the main user.
+/// Performs a handshake for each database user to find out the required authentication method.
+/// Stores the methods in `combinedHandshake`. The main user's handshake is reused, not repeated.
 SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
                                      const PostgresHandshakeResult &mainUserHandshake,
                                      const QList<PlannedDatasource> &datasources,
-                                     PostgresHandshake &allUsersHandshake)
+                                     PostgresHandshake &combinedHandshake)
 {
     SignInAttempts signInAttempts;
     QStringList seenUsers;
@@ -79,17 +77,17 @@ SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
         if (!handshake)
             return signInAttempts.failures.append(handshake.error().fault);
         signInAttempts.sessions.append(
-            {handshake->database, user, password, serverInfoQueries(datasources)});
-        allUsersHandshake.authMethodByUser.insert(handshake->authMethodByUser);
+            {handshake->database, user, password, buildServerInfoQueries(datasources)});
+        combinedHandshake.authMethodByUser.insert(handshake->authMethodByUser);
         signInAttempts.needsScram = signInAttempts.needsScram ||
                                     handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
-    addSignInAttempt(mainUserHandshake, input.plan.connection().user, connectionPassword(input));
+    addSignInAttempt(mainUserHandshake, input.plan.connection().user, mainDatabasePassword(input));
     for (const PlannedDatasource &datasource : datasources) {
         if (!seenUsers.contains(datasource.user))
-            addSignInAttempt(
-                readPostgresGreeting(run, input.plan.connection(), datasources, datasource.user),
-                datasource.user, datasource.password);
+            addSignInAttempt(performPostgresHandshake(run, input.plan.connection(), datasources,
+                                                      datasource.user),
+                             datasource.user, datasource.password);
     }
     return signInAttempts;
 }
@@ -149,7 +147,7 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
     for (qsizetype i = 0; i < inspectedDatasources.size(); ++i) {
         const SqlSessionResult sessionResult =
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
-        inspectedDatasources[i]->schemaState = parseSchemaInfo(sessionResult);
+        inspectedDatasources[i]->inspectedSchema = parseSchemaInfo(sessionResult);
         inspectedDatasources[i]->fault =
             postgresSessionFault(run, input.plan.connection(), sessions[i], sessionResult)
                 .value_or(ProbeFault());
@@ -164,7 +162,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     for (const PlannedDatasource &datasource : datasources)
         server.datasources.append({datasource});
     const PostgresHandshakeResult mainUserHandshake =
-        readPostgresGreeting(run, connection, datasources, connection.user);
+        performPostgresHandshake(run, connection, datasources, connection.user);
     if (!reportHandshake(run, connection, mainUserHandshake))
         return;
     PostgresHandshake handshake =
@@ -185,16 +183,15 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     if (signInAttempts.failures.isEmpty()) {
         CheckResult driverResult = checkJdbcDriver(input, signInAttempts.needsScram);
         if (driverResult.status != ProbeStatus::Failed) {
-            // Without TLS, the JDBC driver connects through a local TCP relay that keeps the server
-            // from requesting the password with a weaker method. With TLS, the driver connects
-            // directly.
-            const std::unique_ptr<Relay> relay = handshake.tlsVersion.isEmpty()
-                                                     ? postgresRelay(handshake, connection.port)
-                                                     : nullptr;
+            // Without TLS, the JDBC driver connects through a local proxy that blocks
+            // authentication downgrades, so that the password is not exposed.
+            const std::unique_ptr<Relay> relay =
+                handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, connection.port)
+                                               : nullptr;
             const auto jdbcResult =
                 testWithJdbcDriver(run, input, missingDatabaseNames, relay ? relay->port() : 0);
-            // The result of the JDBC test is discarded if time ran out. The earlier checks have
-            // reached the server, so the likely cause is a slow start of Java.
+            // A timeout of the JDBC test is ignored. The server responded to the earlier checks, so
+            // Java was probably just slow to start.
             if (jdbcResult && run.remainingMs() > 0)
                 driverResult = *jdbcResult;
         }

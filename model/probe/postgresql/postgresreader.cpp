@@ -44,7 +44,7 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions)
 {
-    const std::unique_ptr<Relay> relay = postgresRelay(handshake, server.port);
+    const std::unique_ptr<Relay> relay = startPostgresRelay(handshake, server.port);
     return runSqlSessions(run, {u"QPSQL"_s, u"127.0.0.1"_s, relay->port(),
                                 u"gssencmode=disable;sslmode=disable"_s, sessions});
 }
@@ -63,12 +63,12 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
         return ProbeFault{Text::tr("Stopped")};
     return ProbeFault{
         Text::tr("%1 did not finish the sign-in of %2 within %3")
-            .arg(databaseHostAndPort(server), session.user, secondsText(run.budget())),
+            .arg(databaseHostAndPort(server), session.user, formatSeconds(run.budget())),
         Text::tr("Check the load of the server, and proxies or firewalls on the "
                  "way. Or allow more time for the test")};
 }
 
-QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources)
+QStringList buildServerInfoQueries(const QList<PlannedDatasource> &datasources)
 {
     QStringList databaseNames;
     QStringList lowerCaseDatabaseNames;

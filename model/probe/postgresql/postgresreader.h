@@ -11,8 +11,8 @@ namespace das {
 /// The Debian package that contains the Qt SQL driver for PostgreSQL.
 inline constexpr QLatin1StringView kPostgresDriverPackage{"libqt6sql6-psql"};
 
-/// Runs SQL sessions on a PostgreSQL server through a local TCP relay (see postgresRelay()). Fails
-/// if the helper program das-sql fails. SQL errors are returned in the reply.
+/// Runs SQL sessions on a PostgreSQL server through a local TCP relay (see startPostgresRelay()).
+/// Fails if the helper program das-sql fails. SQL errors are returned in the reply.
 Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions);
@@ -25,8 +25,9 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
 
 /// Returns the queries for the server settings, the current user and the databases of
 /// `datasources`.
-QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources);
-/// Stores the results of serverInfoQueries(), which were run as `user`, in `server`.
+QStringList buildServerInfoQueries(const QList<PlannedDatasource> &datasources);
+/// Fills `server` from the results of buildServerInfoQueries(). `user` is the user who ran the
+/// queries.
 void parseServerInfo(PostgresServer &server, const QString &user,
                      const SqlSessionResult &sessionResult);
 

@@ -46,8 +46,8 @@ void refuseClient(QTcpSocket *client)
     });
 }
 
-/// Connects one relay client to the PostgreSQL server, and filters the server's messages with a
-/// PostgresAuthDowngradeGuard.
+/// Forwards one client connection to the PostgreSQL server, and blocks the server's attempts to
+/// downgrade the authentication method.
 class AuthGuardedConnection : public QObject {
 public:
     AuthGuardedConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
@@ -55,7 +55,7 @@ public:
           m_clientSocket(client),
           m_handshake(std::move(handshake))
     {
-        prepareForForwarding(m_serverSocket);
+        configureRelaySocket(m_serverSocket);
         m_serverSocket.setPeerVerifyMode(QSslSocket::VerifyNone);
         connect(&m_serverSocket, &QAbstractSocket::errorOccurred, client,
                 [client] { client->disconnectFromHost(); });
@@ -79,8 +79,8 @@ private:
         if (m_serverSocket.read(1) == "S")
             m_serverSocket.startClientEncryption();
         else
-            // The server offered TLS on the first connection but declines it now. The client is
-            // disconnected, so that its password is not sent unencrypted.
+            // The server offered TLS earlier but refuses it now. The client is disconnected, so
+            // that the password is not sent unencrypted.
             refuseClient(m_clientSocket);
     }
 
@@ -91,8 +91,8 @@ private:
         startForwarding();
     }
 
-    /// Waits for the client's startup packet, reads the user name from it and starts forwarding. A
-    /// preceding request for encryption is declined, because the relay handles TLS itself.
+    /// Starts forwarding once the client's startup packet has arrived. If the client requests TLS
+    /// first, the request is declined, because this proxy handles TLS with the server itself.
     void startForwarding()
     {
         constexpr qsizetype kStartupHeaderSize = 8;
@@ -114,7 +114,7 @@ private:
                        m_handshake.authMethodByUser.value(user, PostgresAuthMethod::Scram))](
                 const QByteArray &bytes) {
                 const QByteArray bytesToForward = guard->filter(bytes);
-                if (guard->hasRefused())
+                if (guard->hasBlockedDowngrade())
                     refuseClient(m_clientSocket);
                 return bytesToForward;
             });
@@ -153,24 +153,23 @@ QByteArray PostgresAuthDowngradeGuard::filterMessage(const QByteArray &serverMes
     const int authCode = readInt32(serverMessage, kPostgresHeaderSize);
     if (authCode == kAuthOkCode)
         m_state = State::SignedIn;
-    // Refuses the sign-in if the server now requests a weaker authentication method than on the
-    // first connection; weaker methods have lower codes. If the first connection needed no
-    // password, only SCRAM is accepted.
+    // Refuses a weaker authentication method (a lower code) than the server requested earlier. If
+    // the server needed no password earlier, only the strongest method, SCRAM, is accepted.
     if (isPasswordRequest(authCode) &&
         authCode < (isPasswordRequest(int(m_initialAuthMethod)) ? int(m_initialAuthMethod)
                                                                 : kAuthScramCode)) {
         m_state = State::Refused;
         return {};
     }
-    // The client is offered only plain SCRAM-SHA-256. The variant with channel binding cannot work,
-    // because the connection between the client and the relay does not use TLS.
+    // Only SCRAM-SHA-256 without channel binding is offered. Channel binding needs TLS, and the
+    // client connects to this proxy without TLS.
     return authCode == kAuthScramCode
                ? postgresMessage('R', serverMessage.sliced(kPostgresHeaderSize, 4) +
                                           "SCRAM-SHA-256\0\0"_ba)
                : serverMessage;
 }
 
-std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port)
+std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port)
 {
     return std::make_unique<Relay>([handshake, port](QTcpSocket *client) {
         new AuthGuardedConnection(client, handshake, port);

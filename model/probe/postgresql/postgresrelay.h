@@ -5,11 +5,10 @@
 
 namespace das {
 
-/// Protects the password from an authentication downgrade by filtering the messages of a PostgreSQL
-/// server.
+/// Protects the password against an authentication downgrade by a PostgreSQL server.
 ///
-/// The guard blocks a password request that uses a weaker method than the server requested during
-/// the first handshake. libpq has such a protection only since version 16.
+/// For example, if the server first requested SCRAM, a later request for a clear-text password is
+/// blocked. libpq has such protection only since version 16.
 class PostgresAuthDowngradeGuard {
 public:
     explicit PostgresAuthDowngradeGuard(PostgresAuthMethod initialAuthMethod)
@@ -20,7 +19,7 @@ public:
     /// Returns the part of the server's `bytes` that may be forwarded to the client. Incomplete
     /// sign-in messages are buffered. Nothing is forwarded after a downgrade was detected.
     QByteArray filter(const QByteArray &bytes);
-    bool hasRefused() const { return m_state == State::Refused; }
+    bool hasBlockedDowngrade() const { return m_state == State::Refused; }
 
 private:
     enum class State : quint8 { SigningIn, SignedIn, Refused };
@@ -33,8 +32,8 @@ private:
     QByteArray m_incompleteMessage;
 };
 
-/// Returns a local relay to the server of `handshake` that applies a PostgresAuthDowngradeGuard to
-/// each connection. Clients connect without TLS; the relay uses TLS if the handshake did.
-std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port);
+/// Starts a local TCP proxy to a PostgreSQL server that blocks authentication downgrades. Clients
+/// connect to the proxy without TLS. The proxy uses TLS to the server if `handshake` used TLS.
+std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port);
 
 } // namespace das

@@ -21,13 +21,13 @@ QString quotedName(const QString &name)
     return quotedIdentifier(type, name);
 }
 
-/// Returns the reason why the user of a datasource cannot create or use its tables, or a ProbeFault
-/// with an empty summary if the privileges are sufficient.
+/// Returns an error if the datasource's user cannot create or use the tables. Returns an empty
+/// ProbeFault if the user has sufficient privileges.
 ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
 {
-    if (!datasource.schemaState)
+    if (!datasource.inspectedSchema)
         return datasource.fault;
-    const PostgresSchema &schema = *datasource.schemaState;
+    const PostgresSchema &schema = *datasource.inspectedSchema;
     const QString hintPrefix =
         Text::tr("As the owner of the database %1: ").arg(datasource.database);
     if (!schema.exists)
@@ -76,10 +76,10 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
             "Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB")
             .arg(quotedName(user))};
     for (const PostgresDatasource &datasource : server.datasources) {
-        if (datasource.schemaState)
+        if (datasource.inspectedSchema)
             serverDatabases.tableCounts.insert(
                 datasource.database, serverDatabases.tableCounts[datasource.database].toInt() +
-                                         datasource.schemaState->tableCount);
+                                         datasource.inspectedSchema->tableCount);
     }
     return checkDatabasesExist(input, serverDatabases);
 }
@@ -148,7 +148,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     QJsonObject tables;
     QStringList scriptsToRun;
     for (const PostgresDatasource &datasource : server.datasources) {
-        const bool tablesExist = datasource.schemaState && datasource.schemaState->tableCount > 0;
+        const bool tablesExist =
+            datasource.inspectedSchema && datasource.inspectedSchema->tableCount > 0;
         const QString script = tableScript(*input.plan.connection().type, profileOrEmpty(input),
                                            datasource.tables, false);
         tables.insert(datasource.database, tablesExist        ? u"there"_s
@@ -165,10 +166,10 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                 Text::tr("Enter the primary server, not a standby. Or add targetServerType=primary "
                          "to the JDBC URL"),
                 facts};
-    constexpr int kFirstVersionWithOnConflict = 90500;
+    constexpr int kMinUpsertVersion = 90500;
     const bool needsOnConflictClause =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    if (server.versionNumber < kFirstVersionWithOnConflict && needsOnConflictClause)
+    if (server.versionNumber < kMinUpsertVersion && needsOnConflictClause)
         return {
             ProbeStatus::Warned,
             Text::tr(
@@ -188,13 +189,13 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
 {
     QMap<QString, int> poolCountByUser;
     QMap<QString, int> poolCountByDatabase;
-    QSet<QString> countedDatasources;
+    QSet<QString> countedPurposes;
     for (const PostgresDatasource &datasource : server.datasources) {
-        // Each node has a separate local registry database and connects only to that one. All local
-        // registry datasources are therefore counted as a single connection pool per node.
-        if (countedDatasources.contains(datasource.purpose))
+        // Each node has its own registry database (purpose "local") and connects to no other
+        // node's. These datasources therefore count as one connection pool per node.
+        if (countedPurposes.contains(datasource.purpose))
             continue;
-        countedDatasources.insert(datasource.purpose);
+        countedPurposes.insert(datasource.purpose);
         ++poolCountByUser[datasource.user];
         if (datasource.purpose != "local"_L1)
             ++poolCountByDatabase[datasource.database];

@@ -27,8 +27,8 @@ struct PostgresSchema {
 /// A datasource of the plan, together with what the test found in its PostgreSQL database.
 struct PostgresDatasource : PlannedDatasource {
     /// The state of the datasource's schema, or std::nullopt if the database was not opened.
-    std::optional<PostgresSchema> schemaState = {};
-    /// The reason why the database could not be opened. Empty if the test did not try to open it.
+    std::optional<PostgresSchema> inspectedSchema = {};
+    /// The error from opening the database. Empty if opening succeeded or was not attempted.
     ProbeFault fault = {};
 };
 
@@ -59,8 +59,8 @@ struct PostgresServer {
     int otherClientConnectionCount = 0;
     /// The users that signed in successfully, keyed by user name.
     QMap<QString, PostgresUser> users;
-    /// The databases on the server that the plan names (ignoring letter case), keyed by database
-    /// name.
+    /// The planned databases that exist on the server, keyed by name. Includes databases whose
+    /// names differ from the plan only in letter case.
     QMap<QString, PostgresDatabase> databases;
     QList<PostgresDatasource> datasources;
 };

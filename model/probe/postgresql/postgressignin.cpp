@@ -147,8 +147,8 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
     return {};
 }
 
-PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection &server,
-                                        const QString &user, const QString &database)
+PostgresHandshakeResult attemptPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
+                                                 const QString &user, const QString &database)
 {
     PostgresHandshake handshake;
     handshake.database = database;
@@ -232,16 +232,16 @@ TlsMode postgresTlsMode(const QString &urlOptions)
             true, sslMode.startsWith("verify"_L1)};
 }
 
-PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
-                                             const QList<PlannedDatasource> &datasources,
-                                             const QString &user)
+PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
+                                                 const QList<PlannedDatasource> &datasources,
+                                                 const QString &user)
 {
     const SignInContext signInContext{user, databaseHostAndPort(server)};
-    PostgresHandshakeResult handshake = requestGreeting(run, server, user, u"postgres"_s);
+    PostgresHandshakeResult handshake = attemptPostgresHandshake(run, server, user, u"postgres"_s);
     const auto userDatasource = std::ranges::find(datasources, user, &PlannedDatasource::user);
     if (handshake && handshake->greeting.sqlState == kNoHbaEntrySqlState &&
         userDatasource != datasources.end())
-        handshake = requestGreeting(run, server, user, userDatasource->database);
+        handshake = attemptPostgresHandshake(run, server, user, userDatasource->database);
     if (!handshake)
         return handshake;
     const PostgresGreeting &greeting = handshake->greeting;

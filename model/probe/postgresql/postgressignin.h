@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Performs the start of the PostgreSQL protocol, up to the server's authentication request. The
-/// connection test uses it to find out whether a password can be sent safely.
+/// Implements the PostgreSQL handshake up to the server's authentication request. The connection
+/// test uses the handshake to find out whether a password can be sent safely.
 
 #include "probe/databases/databasecheck.h"
 #include "probe/databases/databaseplaces.h"
@@ -43,7 +43,7 @@ qsizetype postgresBodyLength(const QByteArray &header);
 /// PostgreSQL authentication request nor an error response.
 Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response);
 
-/// The result of the first contact with a PostgreSQL server, before any password was sent.
+/// The information that a PostgreSQL handshake reveals before any password is sent.
 struct PostgresHandshake {
     PostgresGreeting greeting;
     /// The IP address that the server's host name resolved to.
@@ -58,8 +58,7 @@ struct PostgresHandshake {
     QMap<QString, PostgresAuthMethod> authMethodByUser;
 };
 
-/// The error message that the local PostgreSQL relay sends to libpq when the server requests a
-/// weaker authentication method than on the first connection.
+/// The error text that libpq receives when our local proxy blocks an authentication downgrade.
 inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at first";
 
 /// A failed PostgreSQL handshake, with the information that was collected before the failure.
@@ -75,14 +74,14 @@ using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresFault>;
 /// Returns the TLS mode that the URL parameters sslmode and (for older drivers) ssl select.
 TlsMode postgresTlsMode(const QString &urlOptions);
 
-/// Finds out how the server authenticates `user`, without sending a password.
+/// Asks the server which authentication method `user` must use. No password is sent.
 ///
-/// The request names the database "postgres", or the user's database from `datasources` if
-/// pg_hba.conf does not allow that one. Fails if the server cannot be reached, refuses the user,
-/// lacks required TLS, or requests a clear-text password over an unencrypted connection.
-PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
-                                             const QList<PlannedDatasource> &datasources,
-                                             const QString &user);
+/// Tries the database "postgres" first, and then the user's own database if pg_hba.conf denies
+/// access. Fails if the server is unreachable, refuses the user, lacks required TLS, or requests a
+/// clear-text password without TLS.
+PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
+                                                 const QList<PlannedDatasource> &datasources,
+                                                 const QString &user);
 
 /// Returns the user-facing description of a server error. The error is recognised by `sqlState`, or
 /// by `serverMessage` if the SQL state is empty.

@@ -27,9 +27,8 @@ QByteArray encodeSqlRequest(const SqlRequest &request)
     return QJsonDocument(requestJson).toJson(QJsonDocument::Compact) + '\n';
 }
 
-/// Returns an environment in which the desktop user's password files, certificates and PostgreSQL
-/// settings cannot affect the test. It selects English, because errors are recognised by their
-/// text.
+/// Returns environment variables that hide the user's own PostgreSQL settings, password files and
+/// certificates. The locale is set to C, because errors are recognised by their English text.
 QProcessEnvironment isolatedEnvironment()
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

@@ -47,9 +47,8 @@ struct SqlReply {
     QList<SqlSessionResult> sessionResults;
 };
 
-/// Runs the sessions of `request` in das-sql, which is killed when the time budget of `run`
-/// expires. Fails if das-sql cannot be started or exits with an error; SQL errors are part of the
-/// reply.
+/// Runs SQL statements in the helper program das-sql, and kills the program on a timeout. SQL
+/// errors are returned in the reply. Fails if das-sql cannot be started or exits with an error.
 Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request);
 
 } // namespace das

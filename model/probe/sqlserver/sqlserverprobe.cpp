@@ -74,8 +74,8 @@ ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInCont
             Text::tr("Check the error log of the server")};
 }
 
-/// Returns the reason why the user of a datasource cannot create tables, or a ProbeFault with an
-/// empty summary if the privileges are sufficient.
+/// Returns an error if the datasource's user cannot create tables. Returns an empty ProbeFault if
+/// the user has sufficient privileges.
 ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
                                 const PlannedDatasource &datasource,
                                 const SqlSessionResult &sessionResult)
@@ -126,15 +126,15 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     return databasesResult.facts[u"missing"_s].toVariant().toStringList();
 }
 
-/// Signs in with ODBC and reports the checks. Returns the names of the missing databases (none if
-/// ODBC is unavailable), or std::nullopt if the sign-in failed.
+/// Tests the server through ODBC and returns the names of the missing databases. Returns an empty
+/// list if ODBC is not installed, and std::nullopt if the sign-in failed.
 std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                                         const QString &address)
 {
     const DatabaseConnection &server = input.plan.connection();
     const auto reply =
         queryDatasources(run, address, server.port,
-                         {{{}, u"master"_s, {}, {}, server.user, connectionPassword(input)}},
+                         {{{}, u"master"_s, {}, {}, server.user, mainDatabasePassword(input)}},
                          u"SELECT name FROM sys.databases"_s);
     if (!reply || !reply->hasDriver || findOdbcDriverName().isEmpty()) {
         run.report(kSignInCheckId, ProbeStatus::Warned,

@@ -36,7 +36,7 @@ svn_error_t *recordPasswordRejection(void **credentials, void *, void *baton, ap
                                      const char *, apr_pool_t *)
 {
     auto &authState = *static_cast<SvnAuthState *>(baton);
-    authState.wasRejected = !authState.user.isEmpty();
+    authState.wasPasswordRejected = !authState.user.isEmpty();
     *credentials = nullptr;
     return SVN_NO_ERROR;
 }
@@ -44,15 +44,15 @@ svn_error_t *recordPasswordRejection(void **credentials, void *, void *baton, ap
 QStringList describeCertificateFailures(apr_uint32_t failureFlags)
 {
     QStringList failureDescriptions;
-    const auto describeIfFlagSet = [&](apr_uint32_t failureFlag, const QString &text) {
+    const auto appendIfFlagSet = [&](apr_uint32_t failureFlag, const QString &text) {
         if ((failureFlags & failureFlag) != 0)
             failureDescriptions.append(text);
     };
-    describeIfFlagSet(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
-    describeIfFlagSet(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
-    describeIfFlagSet(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
-    describeIfFlagSet(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
-    describeIfFlagSet(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
+    appendIfFlagSet(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
+    appendIfFlagSet(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
+    appendIfFlagSet(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
+    appendIfFlagSet(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
+    appendIfFlagSet(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
     return failureDescriptions;
 }
 

@@ -28,13 +28,13 @@ struct SvnAuthState {
     QByteArray user;
     QByteArray password;
     bool wereCredentialsRequested = false;
-    bool wasRejected = false;
+    bool wasPasswordRejected = false;
     std::optional<SvnCertificate> untrustedCertificate = {};
 };
 
-/// Returns a libsvn auth baton that takes its credentials only from `authState`, which must outlive
-/// it. The baton never prompts, uses no password store and accepts no certificate that OpenSSL
-/// rejects.
+/// Creates a libsvn authentication context that uses only the credentials in `authState`. It never
+/// prompts, reads stored passwords or accepts an untrusted certificate. `authState` must outlive
+/// the returned context.
 svn_auth_baton_t *openSvnAuth(SvnAuthState &authState, apr_pool_t *pool);
 
 } // namespace das

@@ -13,7 +13,7 @@ namespace {
 constexpr qsizetype kMaxSvnGreetingLength = 4096;
 constexpr qsizetype kMaxHttpHeaderLength = qsizetype(16) * 1024;
 /// The number of bytes that are read to identify an unexpected protocol.
-constexpr qsizetype kProtocolSampleBytes = 60;
+constexpr qsizetype kProtocolDetectionBytes = 60;
 
 QString protocolOfScheme(const QString &scheme)
 {
@@ -126,7 +126,7 @@ QByteArray tlsClientHello()
     return "\x16\x03\x01"_ba + withLengthPrefix("\x01"_ba + withLengthPrefix(clientHello, 3), 2);
 }
 
-ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run)
+ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun &run)
 {
     const QString protocol = protocolOfScheme(target.scheme);
     ProbeSocket socket(run, target.host, target.port);
@@ -141,9 +141,9 @@ ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run
         hasExpectedPrefix && httpHead)
         return SvnHandshake{socket.address(), *httpHead, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
-        bytes += socket.readSome(kProtocolSampleBytes);
+        bytes += socket.readSome(kProtocolDetectionBytes);
     return tl::unexpected(ProbeFault{Text::tr("%1 does not use %2: %3")
-                                         .arg(hostPort(target.host, target.port), protocol,
+                                         .arg(formatHostAndPort(target.host, target.port), protocol,
                                               describeUnexpectedResponse(bytes, run)),
                                      wrongProtocolHint(target, bytes)});
 }

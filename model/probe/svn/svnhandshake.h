@@ -47,11 +47,11 @@ struct SvnHandshake {
     /// The server's HTTP response. Only set for http:// URLs.
     HttpHead http;
     /// The time on this computer when the HTTP response arrived. Only set for http:// URLs.
-    QDateTime localResponseTime;
+    QDateTime localTimeAtResponse;
 };
 
 /// Connects to the server without signing in. Fails if the server cannot be reached or does not use
 /// the protocol of the URL's scheme.
-ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run);
+ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun &run);
 
 } // namespace das

@@ -63,7 +63,7 @@ private:
     void reportRepositoryInfo();
     void reportServerVersion();
     void reportClockDifference();
-    QString hostAndPort() const { return hostPort(m_target.host, m_target.port); }
+    QString hostAndPort() const { return formatHostAndPort(m_target.host, m_target.port); }
 
     ProbeRun &m_run;
     SvnTarget m_target;
@@ -84,7 +84,7 @@ void SvnConnectionTest::run()
     } else {
         const ProbeFault fault = describeFailure(kCommitCheckId);
         m_run.report(kCommitCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
-        if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimeUp)
+        if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimedOut)
             return m_run.skipRemainingChecks(Text::tr("Not tested: the time was up"));
     }
     reportServerVersion();
@@ -94,7 +94,7 @@ void SvnConnectionTest::run()
 
 bool SvnConnectionTest::checkServerResponds()
 {
-    const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_target, m_run);
+    const ProbeResult<SvnHandshake> handshake = performSvnHandshake(m_target, m_run);
     if (!handshake) {
         m_run.failAndSkipRemaining(kSvnServerCheckId, handshake.error(),
                                    Text::tr("Not tested: no Subversion server responded"));
@@ -109,20 +109,20 @@ bool SvnConnectionTest::checkServerResponds()
     return true;
 }
 
-/// Opens the session and reports the certificate check and the sign-in check. Returns false if the
-/// remaining checks were skipped.
+/// Connects to the Subversion server, and reports whether its certificate is trusted and the
+/// sign-in works. Returns false if the test cannot continue.
 bool SvnConnectionTest::checkCertificateAndSignIn()
 {
     m_isSessionOpen = m_session.open(m_handshake.address, m_handshake.http.forbidsBasicAuth);
     const SvnFailure failure = m_session.failure();
     if (m_target.scheme == "https"_L1) {
         reportCertificate();
-        if (failure == SvnFailure::Certificate) {
+        if (failure == SvnFailure::UntrustedCertificate) {
             m_run.skipRemainingChecks(Text::tr("Not tested: the server is not trusted"));
             return false;
         }
     }
-    if (failure == SvnFailure::WrongPassword || failure == SvnFailure::NoUser ||
+    if (failure == SvnFailure::WrongPassword || failure == SvnFailure::UserRequired ||
         failure == SvnFailure::InsecureAuthentication) {
         m_run.failAndSkipRemaining(kSvnSignInCheckId, describeFailure(kSvnSignInCheckId),
                                    Text::tr("Not tested: not signed in"));
@@ -149,7 +149,7 @@ bool SvnConnectionTest::checkReadAccess()
         return false;
     }
     reportRepositoryInfo();
-    if (!m_session.listFolder(m_repository)) {
+    if (!m_session.tryListFolder(m_repository)) {
         m_run.failAndSkipRemaining(kReadCheckId, describeFailure(kReadCheckId),
                                    Text::tr("Not tested: cannot read"));
         return false;
@@ -173,8 +173,8 @@ bool SvnConnectionTest::checkReadAccess()
     return true;
 }
 
-/// Returns the error for missing read or commit access. If `missingFolderUrl` is not empty, the
-/// hint also suggests creating that folder.
+/// Returns the error for a user who may not read or commit. If `missingFolderUrl` is set, the error
+/// also suggests creating that folder in the repository.
 ProbeFault svnAccessFault(const QString &check, const QString &user,
                           const QString &missingFolderUrl)
 {
@@ -196,17 +196,17 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
 {
     const QString errorText = m_run.redacted(m_session.errorText());
     switch (m_session.failure()) {
-    case SvnFailure::TimeUp:
+    case SvnFailure::TimedOut:
         return {
             Text::tr("%1 is too slow: not finished within %2")
-                .arg(hostAndPort(), secondsText(m_run.budget())),
+                .arg(hostAndPort(), formatSeconds(m_run.budget())),
             Text::tr("Check the port and the load of the server, or allow more time for the test")};
-    case SvnFailure::Stopped:
+    case SvnFailure::Cancelled:
         return {Text::tr("Stopped")};
     case SvnFailure::WrongPassword:
         return {Text::tr("Access denied for %1: wrong user or password").arg(m_user),
                 Text::tr("Check user and password. Both are case-sensitive")};
-    case SvnFailure::NoUser:
+    case SvnFailure::UserRequired:
     case SvnFailure::Forbidden:
         return svnAccessFault(check, m_user,
                               m_repository.missingFolders.isEmpty()
@@ -218,10 +218,10 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
     case SvnFailure::InsecureAuthentication:
         return {Text::tr("%1 requests an unencrypted password. It was not sent").arg(hostAndPort()),
                 Text::tr("Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https")};
-    case SvnFailure::Moved:
+    case SvnFailure::Redirected:
         return {Text::tr("The server redirects to %1").arg(errorText), Text::tr("Enter that URL")};
     case SvnFailure::None:
-    case SvnFailure::Certificate:
+    case SvnFailure::UntrustedCertificate:
     case SvnFailure::Other:
         break;
     }
@@ -235,12 +235,12 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
 void SvnConnectionTest::reportCertificate()
 {
     const SvnFailure failure = m_session.failure();
-    const bool isCertificateStateUnknown = failure == SvnFailure::TimeUp ||
-                                           failure == SvnFailure::Stopped ||
+    const bool isCertificateStateUnknown = failure == SvnFailure::TimedOut ||
+                                           failure == SvnFailure::Cancelled ||
                                            failure == SvnFailure::Other;
     if (isCertificateStateUnknown && !m_session.wereCredentialsRequested())
         return m_run.report(kCertificateCheckId, ProbeStatus::Skipped, Text::tr("Not visible"));
-    if (failure != SvnFailure::Certificate)
+    if (failure != SvnFailure::UntrustedCertificate)
         return m_run.report(kCertificateCheckId, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
@@ -304,7 +304,7 @@ void SvnConnectionTest::reportClockDifference()
         return m_run.report(kClockCheckId, ProbeStatus::Skipped,
                             Text::tr("The time of the server is unknown"));
     const CheckResult clockResult = checkClockDifference(
-        hostAndPort(), *date, m_handshake.localResponseTime, std::chrono::seconds(1));
+        hostAndPort(), *date, m_handshake.localTimeAtResponse, std::chrono::seconds(1));
     m_run.report(kClockCheckId, clockResult.status, clockResult.summary, clockResult.hint,
                  clockResult.facts);
 }
@@ -332,7 +332,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         };
         return {task};
     }
-    task.target = hostPort(target->host, target->port);
+    task.target = formatHostAndPort(target->host, target->port);
     task.checks = svnChecksForScheme(target->scheme);
     task.run = [parsedTarget = *target, plan, password](ProbeRun &run) {
         SvnConnectionTest(run, parsedTarget, plan, password).run();

@@ -18,8 +18,8 @@ namespace das {
 
 namespace {
 
-/// The part of the time budget reserved for aborting the trial commit. Over HTTP, a transaction
-/// that is not aborted stays on the server.
+/// The time reserved for aborting the commit that tests write access. Over HTTP, a commit that is
+/// not aborted leaves a stale transaction on the server.
 constexpr int kCommitAbortTimeMs = 400;
 
 /// Initialises APR and libsvn once for all threads, and returns their pool, which is never
@@ -59,7 +59,7 @@ SvnFailure classifySvnError(svn_error_t *error)
     if (errorChainContains(error, {SVN_ERR_RA_SVN_NO_MECHANISMS}))
         return SvnFailure::InsecureAuthentication;
     if (errorChainContains(error, {SVN_ERR_RA_DAV_RELOCATED, SVN_ERR_RA_SESSION_URL_MISMATCH}))
-        return SvnFailure::Moved;
+        return SvnFailure::Redirected;
     if (errorChainContains(error, {SVN_ERR_RA_DAV_PATH_NOT_FOUND, SVN_ERR_FS_NOT_FOUND,
                                    SVN_ERR_RA_SVN_REPOS_NOT_FOUND, SVN_ERR_RA_ILLEGAL_URL,
                                    SVN_ERR_RA_DAV_OPTIONS_REQ_FAILED,
@@ -102,8 +102,8 @@ SvnSession::~SvnSession()
     svn_pool_destroy(m_pool);
 }
 
-/// Returns whether the current libsvn operation must be cancelled because of the time budget.
-/// Returns false while the trial commit is being aborted, so that the server can clean up.
+/// Returns true if the current libsvn operation has run out of time. Aborting a commit never times
+/// out here, so that no stale transaction is left on the server.
 bool SvnSession::isTimeUp() const
 {
     switch (m_phase) {
@@ -120,21 +120,21 @@ bool SvnSession::isTimeUp() const
 
 /// Returns true if `error` is null. Otherwise records the failure and its text, frees `error` and
 /// returns false.
-bool SvnSession::checkSvnResult(svn_error_t *error)
+bool SvnSession::succeededOrRecordError(svn_error_t *error)
 {
     if (error == nullptr)
         return true;
     m_errorText = svnErrorText(error);
     if (m_run.isCancelled())
-        m_failure = SvnFailure::Stopped;
+        m_failure = SvnFailure::Cancelled;
     else if (isTimeUp() || m_run.remainingMs() == 0)
-        m_failure = SvnFailure::TimeUp;
+        m_failure = SvnFailure::TimedOut;
     else if (m_authState.untrustedCertificate)
-        m_failure = SvnFailure::Certificate;
-    else if (m_authState.wasRejected)
+        m_failure = SvnFailure::UntrustedCertificate;
+    else if (m_authState.wasPasswordRejected)
         m_failure = SvnFailure::WrongPassword;
     else if (m_authState.wereCredentialsRequested && m_authState.user.isEmpty())
-        m_failure = SvnFailure::NoUser;
+        m_failure = SvnFailure::UserRequired;
     else
         m_failure = classifySvnError(error);
     svn_error_clear(error);
@@ -183,8 +183,8 @@ svn_ra_callbacks2_t *SvnSession::callbacks()
     return callbacks;
 }
 
-/// Points the libsvn session at the nearest existing parent of the checkout folder if that folder
-/// is missing, and records the missing folders in `repository`.
+/// Moves the session URL up the folder tree until it points to an existing folder. Records the
+/// missing folders in `repository`.
 bool SvnSession::reparentToExistingFolder(SvnRepository &repository)
 {
     const auto revision = svn_revnum_t(repository.revision);
@@ -192,9 +192,9 @@ bool SvnSession::reparentToExistingFolder(SvnRepository &repository)
         svn_node_kind_t kind = svn_node_none;
         const char *url = nullptr;
         const char *root = nullptr;
-        if (!checkSvnResult(svn_ra_check_path(m_session, "", revision, &kind, m_pool)) ||
-            !checkSvnResult(svn_ra_get_session_url(m_session, &url, m_pool)) ||
-            !checkSvnResult(svn_ra_get_repos_root2(m_session, &root, m_pool)))
+        if (!succeededOrRecordError(svn_ra_check_path(m_session, "", revision, &kind, m_pool)) ||
+            !succeededOrRecordError(svn_ra_get_session_url(m_session, &url, m_pool)) ||
+            !succeededOrRecordError(svn_ra_get_repos_root2(m_session, &root, m_pool)))
             return false;
         if (kind == svn_node_dir)
             return true;
@@ -204,38 +204,39 @@ bool SvnSession::reparentToExistingFolder(SvnRepository &repository)
         }
         repository.missingFolders.prepend(
             QString::fromUtf8(svn_path_uri_decode(svn_uri_basename(url, m_pool), m_pool)));
-        if (!checkSvnResult(svn_ra_reparent(m_session, svn_uri_dirname(url, m_pool), m_pool)))
+        if (!succeededOrRecordError(
+                svn_ra_reparent(m_session, svn_uri_dirname(url, m_pool), m_pool)))
             return false;
     }
 }
 
-/// Tests write access inside an uncommitted transaction: creates the missing folders of the
-/// checkout path, and sets a Subversion property on the innermost folder.
+/// Makes changes that test write access, in a transaction that is never committed: creates the
+/// missing folders and sets a Subversion property.
 ///
-/// A property is set because, over HTTP, opening a transaction does not make the server check write
-/// access to a particular folder. The product's client uses the older HTTP protocol, in which
-/// creating a folder also needs write access to the parent folder.
+/// The property is needed because an HTTP server checks write access to a folder only when the
+/// folder changes. With the older HTTP protocol that DAS uses, creating a folder also needs write
+/// access to its parent.
 svn_error_t *SvnSession::makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
                                                 const SvnRepository &repository)
 {
     const svn_string_t *value = svn_string_create("das-setup", m_pool);
-    QList<void *> openFolderBatons{nullptr};
+    QList<void *> openFolderHandles{nullptr};
     SVN_ERR(editor.open_root(editBaton, svn_revnum_t(repository.revision), m_pool,
-                             &openFolderBatons.last()));
+                             &openFolderHandles.last()));
     if (m_target.scheme != "svn"_L1 || repository.missingFolders.isEmpty())
-        SVN_ERR(editor.change_dir_prop(openFolderBatons.last(), "das-setup:test", value, m_pool));
+        SVN_ERR(editor.change_dir_prop(openFolderHandles.last(), "das-setup:test", value, m_pool));
     QByteArray path;
     for (const QString &name : repository.missingFolders) {
         path += (path.isEmpty() ? "" : "/") + name.toUtf8();
         void *newFolderBaton = nullptr;
-        SVN_ERR(editor.add_directory(path.constData(), openFolderBatons.last(), nullptr,
+        SVN_ERR(editor.add_directory(path.constData(), openFolderHandles.last(), nullptr,
                                      SVN_INVALID_REVNUM, m_pool, &newFolderBaton));
-        openFolderBatons.append(newFolderBaton);
+        openFolderHandles.append(newFolderBaton);
     }
     if (!repository.missingFolders.isEmpty())
-        SVN_ERR(editor.change_dir_prop(openFolderBatons.last(), "das-setup:test", value, m_pool));
-    while (!openFolderBatons.isEmpty())
-        SVN_ERR(editor.close_directory(openFolderBatons.takeLast(), m_pool));
+        SVN_ERR(editor.change_dir_prop(openFolderHandles.last(), "das-setup:test", value, m_pool));
+    while (!openFolderHandles.isEmpty())
+        SVN_ERR(editor.close_directory(openFolderHandles.takeLast(), m_pool));
     return SVN_NO_ERROR;
 }
 
@@ -243,7 +244,7 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
 {
     const bool isHttp = m_target.scheme != "svn"_L1;
     if (isHttp) {
-        m_relay = svnRelay(address, m_target.port);
+        m_relay = startSvnRelay(address, m_target.port);
         m_watchdog.emplace(m_run, [this] {
             const bool hasTrialCommitToAbort = m_phase != Phase::Reading;
             m_relay->close(
@@ -254,15 +255,15 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
     const QByteArray url = ((isHttp ? m_target.url : m_tunnel.url()) + folderSuffix).toUtf8();
     const char *canonicalUrl = nullptr;
     const char *redirectUrl = nullptr;
-    if (!checkSvnResult(
+    if (!succeededOrRecordError(
             svn_uri_canonicalize_safe(&canonicalUrl, nullptr, url.constData(), m_pool, m_pool)) ||
-        !checkSvnResult(svn_ra_open5(&m_session, &redirectUrl, nullptr, canonicalUrl, nullptr,
-                                     callbacks(), this, createConfiguration(forbidsBasicAuth),
-                                     m_pool)))
+        !succeededOrRecordError(svn_ra_open5(&m_session, &redirectUrl, nullptr, canonicalUrl,
+                                             nullptr, callbacks(), this,
+                                             createConfiguration(forbidsBasicAuth), m_pool)))
         return false;
     if (redirectUrl == nullptr)
         return true;
-    m_failure = SvnFailure::Moved;
+    m_failure = SvnFailure::Redirected;
     m_errorText = QString::fromUtf8(redirectUrl);
     if (m_errorText.endsWith(folderSuffix))
         m_errorText.chop(folderSuffix.size());
@@ -274,9 +275,9 @@ bool SvnSession::readRepositoryInfo(SvnRepository &repository)
     const char *root = nullptr;
     const char *uuid = nullptr;
     svn_revnum_t revision = SVN_INVALID_REVNUM;
-    if (!checkSvnResult(svn_ra_get_repos_root2(m_session, &root, m_pool)) ||
-        !checkSvnResult(svn_ra_get_uuid2(m_session, &uuid, m_pool)) ||
-        !checkSvnResult(svn_ra_get_latest_revnum(m_session, &revision, m_pool)))
+    if (!succeededOrRecordError(svn_ra_get_repos_root2(m_session, &root, m_pool)) ||
+        !succeededOrRecordError(svn_ra_get_uuid2(m_session, &uuid, m_pool)) ||
+        !succeededOrRecordError(svn_ra_get_latest_revnum(m_session, &revision, m_pool)))
         return false;
     repository.root = QString::fromUtf8(root);
     if (m_target.scheme == "svn"_L1)
@@ -286,12 +287,12 @@ bool SvnSession::readRepositoryInfo(SvnRepository &repository)
     return reparentToExistingFolder(repository);
 }
 
-bool SvnSession::listFolder(SvnRepository &repository)
+bool SvnSession::tryListFolder(SvnRepository &repository)
 {
     apr_hash_t *folderEntries = nullptr;
-    if (!checkSvnResult(svn_ra_get_dir2(m_session, &folderEntries, nullptr, nullptr, "",
-                                        svn_revnum_t(repository.revision), SVN_DIRENT_KIND,
-                                        m_pool)))
+    if (!succeededOrRecordError(svn_ra_get_dir2(m_session, &folderEntries, nullptr, nullptr, "",
+                                                svn_revnum_t(repository.revision), SVN_DIRENT_KIND,
+                                                m_pool)))
         return false;
     repository.hasFiles = repository.missingFolders.isEmpty() && apr_hash_count(folderEntries) > 0;
     return true;
@@ -309,16 +310,17 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
     };
     m_phase = Phase::Committing;
     bool isCommitAllowed =
-        checkSvnResult(svn_ra_get_commit_editor3(m_session, &editor, &editBaton, revisionProperties,
-                                                 onCommitted, nullptr, nullptr, FALSE, m_pool)) &&
-        checkSvnResult(makeTrialCommitChanges(*editor, editBaton, repository));
+        succeededOrRecordError(svn_ra_get_commit_editor3(m_session, &editor, &editBaton,
+                                                         revisionProperties, onCommitted, nullptr,
+                                                         nullptr, FALSE, m_pool)) &&
+        succeededOrRecordError(makeTrialCommitChanges(*editor, editBaton, repository));
     m_phase = Phase::Aborting;
     if (editor != nullptr) {
         svn_error_t *const error = editor->abort_edit(editBaton, m_pool);
-        // An error from aborting the trial commit means that the user may not commit. svnserve does
-        // not report a denied change earlier than this.
+        // svnserve reports denied write access only when the commit is aborted, so an error here
+        // means that the user may not commit.
         if (isCommitAllowed)
-            isCommitAllowed = checkSvnResult(error);
+            isCommitAllowed = succeededOrRecordError(error);
         else
             svn_error_clear(error);
     }
@@ -335,7 +337,8 @@ QString SvnSession::minimumServerVersion()
         {SVN_RA_CAPABILITY_MERGEINFO, u"1.5"_s}};
     for (const auto &[capability, version] : versionByCapability) {
         svn_boolean_t hasCapability = FALSE;
-        if (!checkSvnResult(svn_ra_has_capability(m_session, &hasCapability, capability, m_pool)))
+        if (!succeededOrRecordError(
+                svn_ra_has_capability(m_session, &hasCapability, capability, m_pool)))
             return {};
         if (hasCapability != FALSE)
             return version;

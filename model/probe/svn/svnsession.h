@@ -17,15 +17,15 @@ namespace das {
 /// The reason why an operation of SvnSession failed.
 enum class SvnFailure : quint8 {
     None,
-    TimeUp,
-    Stopped, ///< The user cancelled the test.
+    TimedOut,
+    Cancelled, ///< The user cancelled the test.
     /// The server's certificate is not trusted. See SvnSession::certificate().
-    Certificate,
+    UntrustedCertificate,
     WrongPassword,          ///< The server rejected the user name or password.
-    NoUser,                 ///< The server requires a user, but the plan has none.
+    UserRequired,           ///< The server requires a user, but the plan has none.
     Forbidden,              ///< The server denied access to the repository or folder.
     NotFound,               ///< The repository or the path in it does not exist.
-    Moved,                  ///< The server redirects to another URL.
+    Redirected,             ///< The server redirects to another URL.
     InsecureAuthentication, ///< The server only offers authentication that exposes the password.
     Other,
 };
@@ -35,8 +35,8 @@ struct SvnRepository {
     QString root;
     QString uuid;
     qint64 revision = -1;
-    /// The folders of the checkout path that do not exist in the repository yet, outermost first.
-    /// The node that commits artifacts to Subversion will create them.
+    /// The folders that are missing from the path that the nodes check out, outermost first. DAS
+    /// creates them with its first commit.
     QStringList missingFolders;
     /// True if the folder that the nodes check out exists and is not empty.
     bool hasFiles = false;
@@ -48,8 +48,8 @@ struct SvnRepository {
 /// Operations return false on failure; failure() and errorText() then give the cause.
 class SvnSession {
 public:
-    /// Creates a session that is not connected yet. `folder` is the path that the nodes check out,
-    /// relative to the repository URL. It does not have to exist yet.
+    /// Creates a session without connecting. `folder` is the folder that the nodes check out,
+    /// relative to the repository URL. The folder may be missing from the repository.
     SvnSession(ProbeRun &run, SvnTarget target, SvnAuthState authState, QString folder);
     ~SvnSession();
     Q_DISABLE_COPY_MOVE(SvnSession)
@@ -59,11 +59,11 @@ public:
     bool open(const QString &address, bool forbidsBasicAuth);
     /// Reads the root URL, the UUID, the latest revision and the missing folders into `repository`.
     bool readRepositoryInfo(SvnRepository &repository);
-    /// Lists the checkout folder, or its nearest existing parent, and sets `repository.hasFiles`.
-    bool listFolder(SvnRepository &repository);
-    /// Tests write access: opens a transaction, makes the changes of a node's first commit, and
-    /// aborts the transaction. Nothing is committed. If the server stops responding too early, the
-    /// transaction may remain until an administrator runs `svnadmin rmtxns`.
+    /// Tests read access by listing the checkout folder, or its nearest existing parent. Sets
+    /// `repository.hasFiles`. Returns false on failure.
+    bool tryListFolder(SvnRepository &repository);
+    /// Tests write access by starting a commit and then aborting it, so nothing is committed. If
+    /// the server hangs, a stale transaction may remain, which `svnadmin rmtxns` removes.
     bool tryCommit(const SvnRepository &repository);
     /// Returns the oldest Subversion version that has the server's capabilities, such as "1.10".
     /// Returns an empty string on failure.
@@ -83,7 +83,7 @@ private:
     enum class Phase : quint8 { Reading, Committing, Aborting };
 
     bool isTimeUp() const;
-    bool checkSvnResult(svn_error_t *error);
+    bool succeededOrRecordError(svn_error_t *error);
     apr_hash_t *createConfiguration(bool forbidsBasicAuth);
     svn_ra_callbacks2_t *callbacks();
     bool reparentToExistingFolder(SvnRepository &repository);

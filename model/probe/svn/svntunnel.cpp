@@ -38,9 +38,8 @@ svn_boolean_t matchesTunnelName(void *, const char *name)
 
 constexpr qsizetype kMaxConnectRequestBytes = qsizetype(16) * 1024;
 
-/// Responds to an HTTP CONNECT request from libsvn as a proxy would, and removes the request from
-/// the socket. Any other request stays in the socket to be forwarded. Returns false while more data
-/// is needed.
+/// Consumes and accepts an HTTP CONNECT request, as a proxy does. Leaves any other request unread.
+/// Returns false if the request is still incomplete.
 bool handleConnectRequest(QTcpSocket &client)
 {
     const QByteArray requestStart = client.peek(kMaxConnectRequestBytes);
@@ -57,7 +56,7 @@ bool handleConnectRequest(QTcpSocket &client)
 void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 {
     auto *server = new QTcpSocket(client);
-    prepareForForwarding(*server);
+    configureRelaySocket(*server);
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
     QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
@@ -150,7 +149,7 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
     return SVN_NO_ERROR;
 }
 
-std::unique_ptr<Relay> svnRelay(const QString &address, int port)
+std::unique_ptr<Relay> startSvnRelay(const QString &address, int port)
 {
     return std::make_unique<Relay>(
         [address, port](QTcpSocket *client) { connectToSvnServer(client, address, port); });

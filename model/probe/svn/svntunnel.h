@@ -13,11 +13,9 @@
 
 namespace das {
 
-/// Routes the svn:// traffic of libsvn through a ProbeSocket, because libsvn's own socket has no
-/// timeout.
+/// Routes libsvn's svn:// traffic through our own socket, because libsvn's socket has no timeout.
 ///
-/// For the scheme svn+das://, libsvn requests a tunnel from this class. The server ignores the
-/// tunnel name in the URL.
+/// This uses the same libsvn tunnel mechanism as svn+ssh://, with the custom scheme svn+das://.
 class SvnTunnel {
 public:
     SvnTunnel(ProbeRun &run, SvnTarget target);
@@ -42,8 +40,8 @@ private:
     std::vector<std::unique_ptr<Connection>> m_connections;
 };
 
-/// Returns a local HTTP proxy that forwards all requests of libsvn to `address`. With a proxy, the
-/// URL keeps its host name, which certificate checks and virtual hosts need.
-std::unique_ptr<Relay> svnRelay(const QString &address, int port);
+/// Starts a local HTTP proxy that forwards libsvn's requests to the given IP address. The URL can
+/// thus keep its host name, which is needed for certificate checks and virtual hosts.
+std::unique_ptr<Relay> startSvnRelay(const QString &address, int port);
 
 } // namespace das

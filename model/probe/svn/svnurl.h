@@ -19,13 +19,13 @@ struct SvnTarget {
 /// use.
 inline constexpr qint64 kMaxSvnConnectionBytes = qint64(16) * 1024 * 1024;
 
-/// Parses a repository URL. Fails if the URL is invalid or contains a user, or if the nodes cannot
-/// use it: svn+ssh, file, or the example URL in the original carbon.xml
+/// Parses a Subversion repository URL. Fails if the URL is invalid, contains a user name or is the
+/// placeholder from carbon.xml. DAS cannot use svn+ssh:// and file:// URLs, so they fail too
 /// (facts: subversion, repository).
 ProbeResult<SvnTarget> parseSvnUrl(const QString &url);
 
-/// Returns the name of the folder below the repository URL in which the nodes store the artifacts
-/// of WSO2's default tenant, the super tenant (facts: subversion, repository).
+/// Returns the name of the repository folder that holds the artifacts of the super tenant, which is
+/// WSO2's default tenant (facts: subversion, repository).
 QString superTenantFolder();
 
 } // namespace das
