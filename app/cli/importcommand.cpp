@@ -92,7 +92,7 @@ std::optional<ImportedCluster> importFromPaths(const QStringList &paths, Command
 {
     const auto opened = openHomes(paths, context.text(u"--product"_s));
     if (!opened) {
-        context.reportError(opened.error().isUnsupported ? ExitUsage : ExitFailure,
+        context.reportError(opened.error().isPathRejected ? ExitUsage : ExitFailure,
                             opened.error().error);
         if (!opened.error().candidates.isEmpty())
             context.printMessage(Text::tr("Choose the product: --product %1")

@@ -26,45 +26,45 @@ void readDatasources(PackFiles &files, Home &home)
     for (const QString &file : files.dataSourceFiles()) {
         for (const PackElement &element :
              files.xml(file).all(u"/datasources-configuration/datasources/datasource"_s)) {
-            const auto configurationValue = [&element](QStringView name) {
+            const auto datasourceProperty = [&element](QStringView name) {
                 return element.value(u"/definition/configuration/"_s.append(name));
             };
-            const ConfigValue password = configurationValue(u"password");
+            const ConfigValue password = datasourceProperty(u"password");
             const DatasourceInfo info{element.value(u"/name"_s).text,
                                       element.value(u"/jndiConfig/name"_s).text,
-                                      configurationValue(u"url").text,
+                                      datasourceProperty(u"url").text,
                                       file.section(u'/', -1),
-                                      configurationValue(u"username").text,
+                                      datasourceProperty(u"username").text,
                                       password.alias,
                                       variableReferencePattern.match(password.text).captured()};
             const QString type = element.value(u"/definition/@type"_s).text.trimmed();
-            home.sources.append({info, type, element.place(), configurationValue(u"url"),
-                                 configurationValue(u"username"),
-                                 configurationValue(u"driverClassName"),
-                                 configurationValue(u"maxActive")});
+            home.sources.append({info, type, element.place(), datasourceProperty(u"url"),
+                                 datasourceProperty(u"username"),
+                                 datasourceProperty(u"driverClassName"),
+                                 datasourceProperty(u"maxActive")});
         }
     }
 }
 
 /// Looks up a value in registry.xml, for example the cacheId of the remoteInstance with a given ID.
 ///
-/// Searches the top-level elements of the type `element` for one that has `name` at `keyPath`.
-/// Returns its value at `valuePath`, or an empty ConfigValue if no element matches.
+/// Searches the top-level elements of the type `element` for one that has `name` at `keyXmlPath`.
+/// Returns its value at `resultXmlPath`, or an empty ConfigValue if no element matches.
 ConfigValue resolveRegistryReference(PackFiles &files, const ConfigValue &name,
-                                     const QString &element, const QString &keyPath,
-                                     const QString &valuePath)
+                                     const QString &element, const QString &keyXmlPath,
+                                     const QString &resultXmlPath)
 {
     for (const PackElement &candidate :
          files.xml(u"registry.xml"_s).all(u"/wso2registry/"_s + element)) {
-        if (name.exists && candidate.value(keyPath).text == name.text)
-            return candidate.value(valuePath);
+        if (name.exists && candidate.value(keyXmlPath).text == name.text)
+            return candidate.value(resultXmlPath);
     }
     return {};
 }
 
 /// Looks up the <dbConfig> element with the given name in registry.xml, and returns the JNDI name
 /// of its datasource.
-ConfigValue jndiNameForDbConfig(PackFiles &files, const ConfigValue &dbConfig)
+ConfigValue lookUpRegistryJndiName(PackFiles &files, const ConfigValue &dbConfig)
 {
     return resolveRegistryReference(files, dbConfig, u"dbConfig"_s, u"@name"_s, u"/dataSource"_s);
 }
@@ -77,7 +77,7 @@ void readMounts(PackFiles &files, Home &home)
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/cacheId"_s);
         const ConfigValue dbConfig =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/dbConfig"_s);
-        const ConfigValue jndiName = jndiNameForDbConfig(files, dbConfig);
+        const ConfigValue jndiName = lookUpRegistryJndiName(files, dbConfig);
         const DataSource *source = home.findDatasource(&DatasourceInfo::jndiName, jndiName.text);
         home.mounts.append(
             {element.value(u"@path"_s), id, cacheId, dbConfig, jndiName,
@@ -88,8 +88,8 @@ void readMounts(PackFiles &files, Home &home)
 void readRecordStores(PackFiles &files, const ProductTraits &traits, Home &home)
 {
     const auto readStoreDatasourceName = [&](const QString &name, const QString &settingId,
-                                             bool existsInProductVersion) {
-        if (existsInProductVersion && files.value(settingId).exists)
+                                             bool productHasStore) {
+        if (productHasStore && files.value(settingId).exists)
             home.datasourceNamesByStore[name] = files.value(settingId + u".dataSource"_s);
     };
     readStoreDatasourceName(kEventStoreName, u"store.events.hbase"_s, true);
@@ -103,23 +103,25 @@ void readRecordStores(PackFiles &files, const ProductTraits &traits, Home &home)
 
 void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, Home &home)
 {
-    const ConfigValue localDbConfig = files.value(u"registry.own"_s);
-    const ConfigValue localRegistryDatasource = jndiNameForDbConfig(files, localDbConfig);
-    home.datasourceRefsByDatabase = {
+    const ConfigValue localRegistryDbConfigName = files.value(u"registry.own"_s);
+    const ConfigValue localRegistryDatasource =
+        lookUpRegistryJndiName(files, localRegistryDbConfigName);
+    home.datasourceNamesByDatabase = {
         {kLocalRegistryKey,
-         localRegistryDatasource.exists ? localRegistryDatasource : localDbConfig},
+         localRegistryDatasource.exists ? localRegistryDatasource : localRegistryDbConfigName},
         {u"users"_s, files.value(u"users.dataSource"_s)},
         {u"metrics"_s, files.value(u"metrics.dataSource"_s)},
         {u"processedData"_s, files.value(u"store.processed.dataSource"_s)}};
     for (const Mount &mount : QList{home.mountAt(kGovernanceMount)} + home.mounts) {
-        if (mount.dataSource.exists && !home.datasourceRefsByDatabase.contains(u"registry"_s))
-            home.datasourceRefsByDatabase[u"registry"_s] = mount.dataSource;
+        if (mount.dataSource.exists && !home.datasourceNamesByDatabase.contains(u"registry"_s))
+            home.datasourceNamesByDatabase[u"registry"_s] = mount.dataSource;
     }
-    if (const ConfigValue config = home.mountAt(kConfigMount).dataSource;
-        config.exists && config.text != home.datasourceRefsByDatabase.value(u"registry"_s).text)
-        home.datasourceRefsByDatabase[u"configRegistry"_s] = config;
+    if (const ConfigValue configRegistryDatasource = home.mountAt(kConfigMount).dataSource;
+        configRegistryDatasource.exists &&
+        configRegistryDatasource.text != home.datasourceNamesByDatabase.value(u"registry"_s).text)
+        home.datasourceNamesByDatabase[u"configRegistry"_s] = configRegistryDatasource;
     if (recordStoreKind(files.value(u"store.events.hbase"_s).text) == "database"_L1)
-        home.datasourceRefsByDatabase[u"eventStore"_s] =
+        home.datasourceNamesByDatabase[u"eventStore"_s] =
             home.datasourceNamesByStore.value(kEventStoreName);
     // Some databases exist only in certain products, such as API Manager's statistics database.
     // No configuration setting refers to their datasources, so look them up by JNDI name.
@@ -128,8 +130,8 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
             home.findDatasource(&DatasourceInfo::jndiName, sharedDatabase.jndiName);
         if (source != nullptr && !sharedDatabase.productIdPrefixes.front().isEmpty() &&
             sharedDatabase.existsInProduct(profile.id))
-            home.datasourceRefsByDatabase[sharedDatabase.key] = {source->jndiName, source->place,
-                                                                 true};
+            home.datasourceNamesByDatabase[sharedDatabase.key] = {source->jndiName, source->place,
+                                                                  true};
     }
 }
 
@@ -140,7 +142,8 @@ void readClusterMembers(PackFiles &files, Home &home)
 {
     const QString scheme = files.value(u"clustering.scheme"_s).text;
     home.isClustered = files.value(u"clustering.enable"_s).text == "true"_L1;
-    home.hasCustomMembership = !scheme.isEmpty() && scheme != "wka"_L1 && scheme != "multicast"_L1;
+    home.hasCustomMemberDiscovery =
+        !scheme.isEmpty() && scheme != "wka"_L1 && scheme != "multicast"_L1;
     const auto memberListElements =
         files.xml(u"axis2/axis2.xml"_s).all(u"/axisconfig/clustering/members"_s);
     for (const PackElement &member : memberListElements.isEmpty()
@@ -150,39 +153,43 @@ void readClusterMembers(PackFiles &files, Home &home)
                                  member.value(u"/port"_s).text.trimmed();
         static const QRegularExpression ipRangeOrVariablePattern(
             uR"(\$\{|\A[\d.]+\.(\d+-\d+|\*):)"_s);
-        home.hasCustomMembership |=
+        home.hasCustomMemberDiscovery |=
             scheme == "wka"_L1 && ipRangeOrVariablePattern.match(endpoint).hasMatch();
         home.names.members.insert(endpoint, member.place().line);
     }
-    home.names.hasMemberDiscovery = home.isClustered || home.hasCustomMembership;
+    home.names.hasMemberDiscovery = home.isClustered || home.hasCustomMemberDiscovery;
     home.names.address = files.value(u"clustering.host"_s).text;
     // Container images use 127.0.0.1 as a placeholder for the cluster address, and replace it with
     // the real address when the container starts (facts: clustering, members).
     home.names.setsAddressAtStartup =
-        home.isClustered && home.hasCustomMembership && home.names.address == "127.0.0.1"_L1;
+        home.isClustered && home.hasCustomMemberDiscovery && home.names.address == "127.0.0.1"_L1;
 }
 
 /// Reads the event processor's mode from event-processor.xml.
 void readEventProcessorMode(PackFiles &files, Home &home)
 {
-    const auto isHaModeName = [](const QString &name) { return name.toUpper() == "HA"_L1; };
-    bool hasSeenHaMode = false;
+    const auto isHighAvailabilityMode = [](const QString &name) {
+        return name.toUpper() == "HA"_L1;
+    };
+    bool hasSeenHighAvailability = false;
     for (const PackElement &mode :
          files.xml(u"event-processor.xml"_s).all(u"/eventProcessorConfiguration/mode"_s)) {
         const QString name = mode.value(u"@name"_s).text;
-        const bool isEnabled = mode.value(u"@enable"_s).text == "true"_L1;
-        if (!home.eventProcessorMode.exists && (isEnabled || isHaModeName(name)))
-            home.eventProcessorMode = {isEnabled ? name : QString(), mode.place(), isEnabled};
-        hasSeenHaMode |= isHaModeName(name);
-        if (isEnabled && !hasSeenHaMode && isUsableInXmlPath(name))
+        const bool isModeEnabled = mode.value(u"@enable"_s).text == "true"_L1;
+        if (!home.eventProcessorMode.exists && (isModeEnabled || isHighAvailabilityMode(name)))
+            home.eventProcessorMode = {isModeEnabled ? name : QString(), mode.place(),
+                                       isModeEnabled};
+        hasSeenHighAvailability |= isHighAvailabilityMode(name);
+        if (isModeEnabled && !hasSeenHighAvailability && isUsableInXmlPath(name))
             home.names.modesBeforeHighAvailability.append(name);
     }
-    home.isHaWorker = isHaModeName(home.eventProcessorMode.text) &&
+    home.isHaWorker = isHighAvailabilityMode(home.eventProcessorMode.text) &&
                       files.value(u"ha.worker"_s).text != "false"_L1;
     home.names.usesStorm =
         home.isClustered && home.eventProcessorMode.text.toLower() == "distributed"_L1;
     home.names.isHighAvailabilityWorker = home.isClustered && home.isHaWorker;
-    home.names.isPresenter = isHaModeName(home.eventProcessorMode.text) && !home.isHaWorker;
+    home.names.isPresenter =
+        isHighAvailabilityMode(home.eventProcessorMode.text) && !home.isHaWorker;
 }
 
 /// Stores in `home.names` which datasource the node uses for each database, such as the user
@@ -190,7 +197,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
 void collectDatasourceNames(Home &home)
 {
     const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
-    const auto storeDatasourceName = [&](const QString &databaseKey, QLatin1StringView file) {
+    const auto rememberDatasourceName = [&](const QString &databaseKey, QLatin1StringView file) {
         const DataSource *source = home.datasourceForDatabase(databaseKey);
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
             (source == localRegistryDatasource && databaseKey != kLocalRegistryKey))
@@ -200,12 +207,13 @@ void collectDatasourceNames(Home &home)
         if (info.file == file)
             info.file.clear();
     };
-    storeDatasourceName(kLocalRegistryKey, "master-datasources.xml"_L1);
+    rememberDatasourceName(kLocalRegistryKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        storeDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
-    const QList<DatasourceInfo> assignedDatasources = home.names.sources.values();
+        rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
+    const QList<DatasourceInfo> datasourcesOfKnownDatabases = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
-        if (std::ranges::count(assignedDatasources, source.name, &DatasourceInfo::name) == 0)
+        if (std::ranges::count(datasourcesOfKnownDatabases, source.name, &DatasourceInfo::name) ==
+            0)
             home.names.customDatasources.append(source);
     }
 }
@@ -215,7 +223,7 @@ void collectDatasourceNames(Home &home)
 void collectRegistryNames(Home &home)
 {
     const auto hasUsableDatasource = [](const Mount &mount) {
-        return mount.dataSource.exists && isUsableInXmlPath(mount.instance.text) &&
+        return mount.dataSource.exists && isUsableInXmlPath(mount.remoteInstanceId.text) &&
                isUsableInXmlPath(mount.dbConfig.text);
     };
     const Mount governanceMount = home.mountAt(kGovernanceMount);
@@ -225,13 +233,13 @@ void collectRegistryNames(Home &home)
         configMount.dataSource.text != governanceMount.dataSource.text;
     HomeNames &names = home.names;
     if (hasUsableDatasource(governanceMount))
-        names.registry = {governanceMount.instance.text, governanceMount.dbConfig.text,
-                          governanceMount.hasExpectedCacheId};
+        names.registry = {governanceMount.remoteInstanceId.text, governanceMount.dbConfig.text,
+                          governanceMount.cacheIdMatchesDatasource};
     if (hasUsableDatasource(configMount) && hasSeparateConfigDatabase)
-        names.configRegistry = {configMount.instance.text, configMount.dbConfig.text,
-                                configMount.hasExpectedCacheId};
+        names.configRegistry = {configMount.remoteInstanceId.text, configMount.dbConfig.text,
+                                configMount.cacheIdMatchesDatasource};
     names.configMountInstanceId = hasUsableDatasource(configMount) && !hasSeparateConfigDatabase
-                                      ? configMount.instance.text
+                                      ? configMount.remoteInstanceId.text
                                       : names.registry.id;
 }
 
@@ -270,7 +278,7 @@ const DataSource *Home::datasourceForDatabase(const QString &databaseKey) const
     const bool isRecordStoreDatabase =
         databaseKey == "processedData"_L1 || databaseKey == "eventStore"_L1;
     return findDatasource(isRecordStoreDatabase ? &DatasourceInfo::name : &DatasourceInfo::jndiName,
-                          datasourceRefsByDatabase.value(databaseKey).text);
+                          datasourceNamesByDatabase.value(databaseKey).text);
 }
 
 Mount Home::mountAt(const QString &path) const
@@ -280,8 +288,8 @@ Mount Home::mountAt(const QString &path) const
     return found == mounts.end() ? Mount() : *found;
 }
 
-// The class name is compared with any surrounding whitespace, because the WSO2 server does not trim
-// whitespace either (facts: files, values).
+// The class name is not trimmed before the comparison, because the WSO2 server does not trim it
+// either (facts: files, values).
 QString recordStoreKind(const QString &implementation)
 {
     if (implementation.endsWith(".RDBMSAnalyticsRecordStore"_L1))

@@ -24,10 +24,10 @@ struct DataSource : DatasourceInfo {
 /// A mount refers to a <remoteInstance>, which refers to a <dbConfig>, which names a datasource. If
 /// a reference is broken, the values after it are empty (facts: registry, shared registry).
 struct Mount {
-    ConfigValue path, instance, cacheId, dbConfig, dataSource;
+    ConfigValue path, remoteInstanceId, cacheId, dbConfig, dataSource;
     /// True if the mount's cache ID has the form "user@url" with the user and JDBC URL of the
     /// datasource, for example "das@jdbc:mysql://db1/reg".
-    bool hasExpectedCacheId = false;
+    bool cacheIdMatchesDatasource = false;
 };
 
 /// The datasources, registry mounts and cluster settings that were read from the configuration
@@ -37,7 +37,7 @@ struct Home {
     /// The datasource that the node uses for each database, keyed by a database key such as
     /// "users". A value is a datasource name or a JNDI name. Unused optional databases have no
     /// entry.
-    QMap<QString, ConfigValue> datasourceRefsByDatabase;
+    QMap<QString, ConfigValue> datasourceNamesByDatabase;
     QList<Mount> mounts;
     /// The datasource name of each event or index store, keyed by a store name such as
     /// "EVENT_STORE".
@@ -51,7 +51,7 @@ struct Home {
     bool isClustered = false;
     /// True if the node discovers other cluster members in a way that a plan cannot describe, such
     /// as cloud discovery or IP address ranges (facts: clustering, members).
-    bool hasCustomMembership = false;
+    bool hasCustomMemberDiscovery = false;
     HomeNames names;
 
     /// Returns the first datasource whose field `key`, such as &DatasourceInfo::jndiName, equals

@@ -27,7 +27,7 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
 {
     if (op.verb == EditVerb::Ensure)
         return !value.exists;
-    // EditVerb::Uncomment adds a missing value, but EditVerb::Set only changes an existing one.
+    // A missing value only counts for EditVerb::Uncomment, because EditVerb::Set never adds one.
     return value.text.trimmed() != plannedValue.trimmed() &&
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
@@ -80,9 +80,9 @@ void ImportState::addIssue(const HomeReading &home, const Place &place, const Is
                    Fix{draft.fix}, place});
 }
 
-bool ImportState::isReported(const Place &place) const
+bool ImportState::hasIssueAt(const Place &place) const
 {
-    return mergedIssueLocations.contains(place) ||
+    return secondaryIssuePlaces.contains(place) ||
            std::ranges::count(issues, place, &Issue::place) > 0;
 }
 
@@ -92,7 +92,7 @@ NodeValues ImportState::collectNodeValues(const QString &settingId) const
     for (const HomeReading &home : homes) {
         ConfigValue value = home.settingValue(settingId);
         value.text = withoutUrlPassword(value.text);
-        if (!home.ignoresSetting(settingId))
+        if (!home.isSettingUnused(settingId))
             nodeValues.append({&home, value});
     }
     return nodeValues;
@@ -103,30 +103,30 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
 {
     ConfigValue majorityValue = mostCommonValue(nodeValues);
     const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
-    const QString majorityNodesLabel = nodeIds.size() <= 2
-                                           ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
-                                           : Text::tr("on %1 others").arg(nodeIds.size());
+    const QString onMajorityNodesText = nodeIds.size() <= 2
+                                            ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
+                                            : Text::tr("on %1 others").arg(nodeIds.size());
     for (const NodeValue &nodeValue : nodeValues) {
         const ConfigValue &value = nodeValue.value;
         // The same wrong value in several places of one node is reported as a single issue.
         const QStringList mismatchKey{issueId, value.text, majorityValue.text, nodeValue.home->id};
         if (value.text == majorityValue.text ||
-            (issueIndexByMismatch.contains(mismatchKey) && isReported(value.place)))
+            (issueIndexByDifferingValue.contains(mismatchKey) && hasIssueAt(value.place)))
             continue;
-        if (issueIndexByMismatch.contains(mismatchKey)) {
+        if (issueIndexByDifferingValue.contains(mismatchKey)) {
             const QString file = QFileInfo(value.place.file).fileName();
-            issues[issueIndexByMismatch[mismatchKey]].fix.label +=
+            issues[issueIndexByDifferingValue[mismatchKey]].fix.label +=
                 u". "_s + Text::tr("Also in %1, line %2").arg(file).arg(value.place.line);
-            mergedIssueLocations.append(value.place);
+            secondaryIssuePlaces.append(value.place);
             continue;
         }
-        issueIndexByMismatch.insert(mismatchKey, issues.size());
+        issueIndexByDifferingValue.insert(mismatchKey, issues.size());
         addIssue(
             *nodeValue.home, value.place,
             {issueId,
              Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
                  .arg(nodeValue.home->id, settingName, value.text, majorityValue.text,
-                      majorityNodesLabel),
+                      onMajorityNodesText),
              Text::tr("All nodes must have the same."),
              Text::tr("Set \"%1\" there, or this value on all others").arg(majorityValue.text)});
         if (!planKey.isEmpty())
@@ -135,8 +135,8 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
     return majorityValue;
 }
 
-void ImportState::addToSummary(const QString &settingName, const NodeValues &nodeValues,
-                               bool isPlanned, const QString &defaultValue)
+void ImportState::addImportSummaryRows(const QString &settingName, const NodeValues &nodeValues,
+                                       bool isPlanned, const QString &defaultValue)
 {
     QSet<QString> valuesToSkip{defaultValue, {}};
     for (const NodeValue &nodeValue : nodeValues) {
@@ -165,12 +165,12 @@ void reportPlannedChanges(ImportState &state)
                                                 id.startsWith("clustering."_L1) &&
                                                 id != "clustering.enable"_L1;
             if (editRule.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
-                isUnusedClusterSetting || home.ignoresSetting(id) ||
+                isUnusedClusterSetting || home.isSettingUnused(id) ||
                 !templateVariables.satisfies(editRule.condition))
                 continue;
             const QString plannedValue = fillPlaceholders(editRule.op.value, templateVariables);
             if (wouldEditChangeValue(value, editRule.op, plannedValue) &&
-                !state.isReported(value.place))
+                !state.hasIssueAt(value.place))
                 state.addIssue(home, value.place,
                                plannedChangeIssue(editRule, home, withoutUrlPassword(value.text),
                                                   withoutUrlPassword(plannedValue).simplified()));

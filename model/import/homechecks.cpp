@@ -19,7 +19,7 @@ void checkConfigurationFiles(ImportState &state, const HomeReading &home)
                         Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
                         Text::tr("Copy it from the pack")});
     for (const auto &[ignored, effectiveLineNumber] : home.duplicateElements) {
-        if (!state.isReported(ignored.place))
+        if (!state.hasIssueAt(ignored.place))
             state.addIssue(home, ignored.place,
                            {u"import.value.twice"_s,
                             Text::tr("%1: %2 exists twice").arg(home.id, ignored.text),
@@ -35,36 +35,37 @@ void checkConfigurationFiles(ImportState &state, const HomeReading &home)
                         Text::tr("The server ignores the line."),
                         Text::tr("Add a space after %1").arg(key.text)});
     for (const DataSource &source : home.sources) {
-        const DataSource *firstOccurrence = home.findDatasource(&DatasourceInfo::name, source.name);
-        if (firstOccurrence != &source && firstOccurrence != nullptr)
+        const DataSource *firstMountPlace = home.findDatasource(&DatasourceInfo::name, source.name);
+        if (firstMountPlace != &source && firstMountPlace != nullptr)
             state.addIssue(
                 home, source.place,
                 {u"import.datasource.twice"_s,
                  Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
                  Text::tr(
                      "The first is in %1, line %2. The server then loads no further datasource.")
-                     .arg(firstOccurrence->place.file,
-                          QString::number(firstOccurrence->place.line)),
+                     .arg(firstMountPlace->place.file,
+                          QString::number(firstMountPlace->place.line)),
                  Text::tr("Remove one of them")});
     }
 }
 
 /// Reports a missing or empty datasource reference. `referrer` is the display name of the component
 /// that needs the datasource, such as "the mounted registry".
-void reportMissingDatasource(ImportState &state, const HomeReading &home, const QString &referrer,
-                             const ConfigValue &name)
+void reportMissingDatasource(ImportState &state, const HomeReading &home,
+                             const QString &dependentComponentName, const ConfigValue &name)
 {
-    state.addIssue(home, name.place,
-                   name.text.isEmpty()
-                       ? IssueDraft{u"import.datasource.unnamed"_s,
-                                    Text::tr("%1: %2 has no datasource").arg(home.id, referrer),
-                                    Text::tr("The element is missing or misspelled."),
-                                    Text::tr("Enter a datasource; `das-setup diff` shows where")}
-                       : IssueDraft{u"import.datasource.missing"_s,
-                                    Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
-                                        .arg(home.id, referrer, name.text),
-                                    Text::tr("It may be in a comment, or have another name."),
-                                    Text::tr("Enter an existing datasource")});
+    state.addIssue(
+        home, name.place,
+        name.text.isEmpty()
+            ? IssueDraft{u"import.datasource.unnamed"_s,
+                         Text::tr("%1: %2 has no datasource").arg(home.id, dependentComponentName),
+                         Text::tr("The element is missing or misspelled."),
+                         Text::tr("Enter a datasource; `das-setup diff` shows where")}
+            : IssueDraft{u"import.datasource.missing"_s,
+                         Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
+                             .arg(home.id, dependentComponentName, name.text),
+                         Text::tr("It may be in a comment, or have another name."),
+                         Text::tr("Enter an existing datasource")});
 }
 
 void checkDatasourceReferences(ImportState &state, const HomeReading &home)
@@ -72,11 +73,11 @@ void checkDatasourceReferences(ImportState &state, const HomeReading &home)
     const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
     if (localRegistryDatasource == nullptr)
         reportMissingDatasource(state, home, Text::tr("its own registry"),
-                                home.datasourceRefsByDatabase[kLocalRegistryKey]);
+                                home.datasourceNamesByDatabase[kLocalRegistryKey]);
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        const ConfigValue name = home.datasourceRefsByDatabase.value(sharedDatabase.key);
+        const ConfigValue name = home.datasourceNamesByDatabase.value(sharedDatabase.key);
         const DataSource *source = home.datasourceForDatabase(sharedDatabase.key);
-        if (source == nullptr && home.datasourceRefsByDatabase.contains(sharedDatabase.key))
+        if (source == nullptr && home.datasourceNamesByDatabase.contains(sharedDatabase.key))
             reportMissingDatasource(state, home, Text::tr(sharedDatabase.nameInMessages), name);
         else if (source != nullptr && source == localRegistryDatasource)
             state.addIssue(home, name.place,
@@ -94,10 +95,10 @@ void checkRecordStores(ImportState &state, const HomeReading &home)
 {
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
         const DataSource *source = home.findDatasource(&DatasourceInfo::name, reference.text);
-        if (source == nullptr && !state.isReported(reference.place))
+        if (source == nullptr && !state.hasIssueAt(reference.place))
             reportMissingDatasource(state, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
-                 !state.isReported(source->urlValue.place))
+                 !state.hasIssueAt(source->urlValue.place))
             state.addIssue(home, source->urlValue.place,
                            embeddedDatabaseIssue(home, source->name, true));
     }
@@ -122,7 +123,8 @@ void checkMount(ImportState &state, const HomeReading &home, const QString &path
             {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
              Text::tr("It does not share that part of the registry."),
              Text::tr("Add the mount; `das-setup diff` shows it")});
-    const ConfigValue brokenReference = mount.dbConfig.exists ? mount.dbConfig : mount.instance;
+    const ConfigValue brokenReference =
+        mount.dbConfig.exists ? mount.dbConfig : mount.remoteInstanceId;
     const QString reason = mount.dbConfig.exists
                                ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
                                : Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.");
@@ -141,13 +143,13 @@ void checkMounts(ImportState &state, const HomeReading &home)
     checkMount(state, home, kConfigMount);
     // A path that is mounted twice stops the registry from starting (facts: registry, duplicates).
     for (const Mount &mount : home.mounts) {
-        if (const Place firstOccurrence = home.mountAt(mount.path.text).path.place;
-            firstOccurrence != mount.path.place)
+        if (const Place firstMountPlace = home.mountAt(mount.path.text).path.place;
+            firstMountPlace != mount.path.place)
             state.addIssue(home, mount.path.place,
                            {u"import.mount.twice"_s,
                             Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
                             Text::tr("The first is in line %1. The registry then does not start.")
-                                .arg(firstOccurrence.line),
+                                .arg(firstMountPlace.line),
                             Text::tr("Remove one of the two")});
     }
     // Report a wrong <cacheId> in registry.xml only as a hint, because the server ignores that
@@ -155,7 +157,7 @@ void checkMounts(ImportState &state, const HomeReading &home)
     const Mount mount = home.mounts.value(0);
     const DataSource *source =
         home.findDatasource(&DatasourceInfo::jndiName, mount.dataSource.text);
-    if (source != nullptr && mount.cacheId.exists && !mount.hasExpectedCacheId &&
+    if (source != nullptr && mount.cacheId.exists && !mount.cacheIdMatchesDatasource &&
         !source->url.isEmpty() && source->userValue.alias.isEmpty() &&
         withoutUrlPassword(source->url) == source->url)
         state.addIssue(
@@ -170,19 +172,19 @@ void checkMounts(ImportState &state, const HomeReading &home)
 /// receivers must use HA mode, and no other node (facts: event processing, two receivers).
 void checkHaMode(ImportState &state)
 {
-    QList<const HomeReading *> receiversWithoutHa;
-    qsizetype haReceiverCount = 0;
+    QList<const HomeReading *> receiversWithoutHighAvailability;
+    qsizetype highAvailabilityReceiverCount = 0;
     for (const HomeReading &home : std::as_const(state.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
-            receiversWithoutHa.append(&home);
+            receiversWithoutHighAvailability.append(&home);
         else if (home.isHaWorker && !isReceiver)
             state.addIssue(home, home.eventProcessorMode.place,
                            {u"import.ha.role"_s,
                             Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
                             Text::tr("It may become active instead of a receiver."),
                             Text::tr("Turn off HA mode there")});
-        else if (home.isHaWorker && ++haReceiverCount > 2)
+        else if (home.isHaWorker && ++highAvailabilityReceiverCount > 2)
             state.addIssue(home, home.eventProcessorMode.place,
                            {u"import.ha.many"_s,
                             Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
@@ -190,10 +192,11 @@ void checkHaMode(ImportState &state)
                             Text::tr("Turn off HA mode there")});
     }
     const auto usesApacheStorm = [](const HomeReading *home) { return home->names.usesStorm; };
-    if ((haReceiverCount == 0 && std::ranges::all_of(receiversWithoutHa, usesApacheStorm)) ||
-        haReceiverCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
+    if ((highAvailabilityReceiverCount == 0 &&
+         std::ranges::all_of(receiversWithoutHighAvailability, usesApacheStorm)) ||
+        highAvailabilityReceiverCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
         return;
-    for (const HomeReading *home : std::as_const(receiversWithoutHa))
+    for (const HomeReading *home : std::as_const(receiversWithoutHighAvailability))
         state.addIssue(
             *home, home->eventProcessorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
@@ -207,16 +210,16 @@ void checkHaMode(ImportState &state)
 
 } // namespace
 
-IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source,
-                                 bool isNeededByOtherNodes)
+IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &datasourceName,
+                                 bool mustDatabaseBeShared)
 {
-    return {isNeededByOtherNodes ? u"import.database.embedded"_s : u"import.database.own-file"_s,
-            Text::tr("%1: %2 is an H2 file on that node only").arg(home.id, source),
-            isNeededByOtherNodes
+    return {mustDatabaseBeShared ? u"import.database.embedded"_s : u"import.database.own-file"_s,
+            Text::tr("%1: %2 is an H2 file on that node only").arg(home.id, datasourceName),
+            mustDatabaseBeShared
                 ? Text::tr("Other nodes cannot read it.")
                 : Text::tr("The other nodes use a server. It works, but is lost with the node."),
             Text::tr("Use a database on the server"),
-            isNeededByOtherNodes ? Severity::Error : Severity::Warning};
+            mustDatabaseBeShared ? Severity::Error : Severity::Warning};
 }
 
 void checkHomes(ImportState &state)

@@ -20,7 +20,7 @@ struct DatasourceField {
     const char *label;   ///< The untranslated display name of the field.
     /// True for fields that describe the database server, such as the host. False for fields that
     /// describe one database on it, such as the schema.
-    bool isServerSetting = true;
+    bool describesDatabaseServer = true;
 };
 constexpr DatasourceField kDatasourceFields[]{
     {"type"_L1, "import.database.type", QT_TRANSLATE_NOOP("das", "the kind of database server")},
@@ -79,8 +79,9 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
                  Text::tr("%1: a URL or user of %2 is in Secure Vault").arg(home.id, source.name),
                  Text::tr("The file contains only its alias."), Text::tr("Enter it in the plan")});
     }
-    // Matches placeholders from the guides, such as "[MySQL DB url]", but not IPv6 addresses.
-    static const QRegularExpression placeholderPattern(uR"(\[[^\]]*[g-zG-Z][^\]]*\])"_s);
+    // Matches unreplaced placeholders from WSO2's guides, such as "[MySQL DB url]", but not IPv6
+    // addresses.
+    static const QRegularExpression bracketedPlaceholderPattern(uR"(\[[^\]]*[g-zG-Z][^\]]*\])"_s);
     static const QRegularExpression urlCredentialsPattern(u"//[^/]*@|:thin:[^@]+@"_s);
     const std::optional<DatabaseUrl> url = readJdbcUrl(source.url);
     const auto reportInvalidUrl = [&](const QString &message, const QString &fix) {
@@ -89,7 +90,7 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
                         Text::tr("A plan needs this form."), fix});
         return false;
     };
-    if (!url && source.url.contains(placeholderPattern))
+    if (!url && source.url.contains(bracketedPlaceholderPattern))
         return reportInvalidUrl(
             Text::tr("%1: the URL of %2 still contains a placeholder from the guide"),
             Text::tr("Replace the placeholder"));
@@ -112,17 +113,17 @@ struct ImportedDatabase {
     QString key;
     Database *database = nullptr;
     QMap<QString, NodeValues> nodeValues = {};
-    /// The values that most nodes have for the connection fields, such as host and port. Empty if
-    /// the nodes use no common database server.
-    TextMap serverFields = {};
-    /// The majority values of the remaining fields, such as the user and the database name.
-    TextMap databaseFields = {};
+    /// The majority value of each field that describes the server, such as the host and the port.
+    /// The map is empty if the nodes do not share a database server.
+    TextMap serverValuesByField = {};
+    /// The majority value of each field that describes the database, such as its user and name.
+    TextMap databaseValuesByField = {};
 };
 
 /// Collects each node's connection settings, such as host and user, for one database.
 ///
-/// If the database is mandatory, also reports nodes that use an embedded H2 database for it.
-/// `mayBeEmbedded` allows H2, provided that no node uses a database server instead.
+/// If the database is mandatory, also reports nodes that use an embedded H2 database for it. If
+/// `mayBeEmbedded` is true and no node uses a database server, H2 is accepted without an issue.
 void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatabase,
                              bool mayBeEmbedded, bool isDatabaseMandatory)
 {
@@ -139,9 +140,11 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
         const QMap<QString, ConfigValue> nonUrlFieldValues{{u"user"_s, source->userValue},
                                                            {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
-            if (const ConfigValue configuredValue = nonUrlFieldValues.value(key, source->urlValue);
-                configuredValue.alias.isEmpty())
-                importedDatabase.nodeValues[key].append({&home, {text, configuredValue.place}});
+            if (const ConfigValue valueInDatasourceFile =
+                    nonUrlFieldValues.value(key, source->urlValue);
+                valueInDatasourceFile.alias.isEmpty())
+                importedDatabase.nodeValues[key].append(
+                    {&home, {text, valueInDatasourceFile.place}});
         }
     }
     importedDatabase.database->isEmbedded =
@@ -170,56 +173,58 @@ void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatab
                 ? mostCommonValue(nodeValues)
                 : state.resolveByMajority(nodeValues, QString::fromLatin1(field.issueId),
                                           settingName, planKeyPrefix + u"name"_s);
-        state.locationsByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
-        state.addToSummary(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
+        state.sourcePlacesByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
+        state.addImportSummaryRows(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
         if (!isLocalRegistry || (isUnanimous(nodeValues) && field.key != "name"_L1))
-            (field.isServerSetting ? importedDatabase.serverFields
-                                   : importedDatabase.databaseFields)
+            (field.describesDatabaseServer ? importedDatabase.serverValuesByField
+                                           : importedDatabase.databaseValuesByField)
                 .insert(field.key, majorityValue.text);
-        else if (field.isServerSetting)
+        else if (field.describesDatabaseServer)
             allNodesUseSameServer = false;
     }
     if (!allNodesUseSameServer)
-        importedDatabase.serverFields.clear();
+        importedDatabase.serverValuesByField.clear();
 }
 
 /// Adds one connection to the plan for databases that are on the same server.
-void addConnection(ImportState &state, const QList<ImportedDatabase> &databasesOnServer)
+void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &databasesOnServer)
 {
     const ImportedDatabase &first = databasesOnServer.first();
     DatabaseConnection &connection = state.plan.connections.emplaceBack();
     if (state.plan.connections.size() > 1)
         connection.name = first.key;
-    NodeValues databaseUsers;
+    NodeValues userOfEachDatabase;
     for (const ImportedDatabase &importedDatabase : databasesOnServer)
-        databaseUsers.append(
+        userOfEachDatabase.append(
             {nullptr, mostCommonValue(importedDatabase.nodeValues.value(u"user"_s))});
     for (const Setting &setting : settingsOf(connection)) {
-        setting.accessor.write(&connection, first.serverFields.value(setting.key));
-        state.locationsByPlanKey.insert(
+        setting.accessor.write(&connection, first.serverValuesByField.value(setting.key));
+        state.sourcePlacesByPlanKey.insert(
             connectionPlanKey(connection, setting.key),
-            state.locationsByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
+            state.sourcePlacesByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
     }
     if (!connection.type->usesUserAsDatabase)
-        connection.user = mostCommonValue(databaseUsers).text;
+        connection.user = mostCommonValue(userOfEachDatabase).text;
     for (const ImportedDatabase &importedDatabase : databasesOnServer) {
-        const QString user = importedDatabase.databaseFields.value(u"user"_s);
-        const bool usesConnectionUser =
+        const QString user = importedDatabase.databaseValuesByField.value(u"user"_s);
+        const bool needsNoSeparateUser =
             user == connection.user || connection.type->usesUserAsDatabase;
         *importedDatabase.database = {false, connection.name,
-                                      importedDatabase.databaseFields[u"name"_s],
-                                      usesConnectionUser ? QString() : user};
-        importedDatabase.database->schema = importedDatabase.databaseFields[u"schema"_s];
-        importedDatabase.database->url = importedDatabase.databaseFields[u"ownUrl"_s];
+                                      importedDatabase.databaseValuesByField[u"name"_s],
+                                      needsNoSeparateUser ? QString() : user};
+        importedDatabase.database->schema = importedDatabase.databaseValuesByField[u"schema"_s];
+        importedDatabase.database->url = importedDatabase.databaseValuesByField[u"ownUrl"_s];
     }
 }
 
-/// Selects the connection whose JDBC driver the nodes use for their own registry databases, and
-/// adds one if needed. Does nothing if those databases share one server or use different drivers.
+/// Chooses the plan's connection for the local registries if they are on different servers.
+///
+/// The connection must have the JDBC driver that the local registries use, and is added if the plan
+/// has none. Does nothing if the nodes use different drivers.
 void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
     const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);
-    if (!localRegistry.serverFields.isEmpty() || !isUnanimous(driverClassNames))
+    if (!localRegistry.serverValuesByField.isEmpty() || !isUnanimous(driverClassNames))
         return;
     const DataSource &source =
         *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryKey);
@@ -247,7 +252,7 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
     const DataSource &source = *name.home->datasourceForDatabase(kLocalRegistryKey);
     const QString url = withoutUrlPassword(source.url);
     node.database = name.value.text;
-    state.locationsByPlanKey.insert(name.home->nodeKey() + u"/database"_s, name.value.place);
+    state.sourcePlacesByPlanKey.insert(name.home->nodeKey() + u"/database"_s, name.value.place);
     if (const auto parts = readJdbcUrl(url); parts && parts->schema != plan.databases.local.schema)
         node.databaseSchema = parts->schema;
     if (!isSameUrl(jdbcUrl(plan, node), url)) {
@@ -264,18 +269,18 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
 void importDatabases(ImportState &state)
 {
     ClusterPlan &plan = state.plan;
-    QList<QList<ImportedDatabase>> databasesGroupedByServer;
+    QList<QList<ImportedDatabase>> databasesOfEachServer;
     const auto importOneDatabase = [&](ImportedDatabase importedDatabase, bool mayBeEmbedded,
                                        bool isDatabaseMandatory) {
         collectDatasourceFields(state, importedDatabase, mayBeEmbedded, isDatabaseMandatory);
         resolveFieldsByMajority(state, importedDatabase);
         const auto matchingServerGroup = std::ranges::find_if(
-            databasesGroupedByServer, [&importedDatabase](const QList<ImportedDatabase> &server) {
-                return server.first().serverFields == importedDatabase.serverFields;
+            databasesOfEachServer, [&importedDatabase](const QList<ImportedDatabase> &server) {
+                return server.first().serverValuesByField == importedDatabase.serverValuesByField;
             });
-        if (!importedDatabase.serverFields.isEmpty())
-            (matchingServerGroup == databasesGroupedByServer.end()
-                 ? databasesGroupedByServer.emplaceBack()
+        if (!importedDatabase.serverValuesByField.isEmpty())
+            (matchingServerGroup == databasesOfEachServer.end()
+                 ? databasesOfEachServer.emplaceBack()
                  : *matchingServerGroup)
                 .append(importedDatabase);
         return importedDatabase;
@@ -289,12 +294,12 @@ void importDatabases(ImportState &state)
     const ImportedDatabase localRegistry =
         importOneDatabase({kLocalRegistryKey, &plan.databases.local}, true, true);
     // The connection with the most databases becomes the first connection of the plan.
-    std::ranges::stable_sort(databasesGroupedByServer, std::ranges::greater{},
+    std::ranges::stable_sort(databasesOfEachServer, std::ranges::greater{},
                              &QList<ImportedDatabase>::size);
-    if (!databasesGroupedByServer.isEmpty())
+    if (!databasesOfEachServer.isEmpty())
         plan.connections.clear();
-    for (const QList<ImportedDatabase> &databasesOnServer : std::as_const(databasesGroupedByServer))
-        addConnection(state, databasesOnServer);
+    for (const QList<ImportedDatabase> &databasesOnServer : std::as_const(databasesOfEachServer))
+        addConnectionToPlan(state, databasesOnServer);
     chooseLocalRegistryConnection(plan, localRegistry);
     for (const NodeValue &name : localRegistry.nodeValues.value(u"name"_s))
         importLocalRegistry(state, name);

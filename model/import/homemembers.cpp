@@ -9,26 +9,27 @@ namespace das {
 
 namespace {
 
-bool usesMemberList(const HomeReading &home)
+bool usesStaticMemberList(const HomeReading &home)
 {
-    return home.settingValue(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
+    return home.settingValue(u"clustering.scheme"_s).text == "wka"_L1 &&
+           !home.hasCustomMemberDiscovery;
 }
 
 /// Returns true if the nodes with `role` are the cluster's seed nodes ("well-known members"), that
 /// is, if every node lists exactly these nodes as members. Returns false if fewer than two nodes
 /// or all nodes have the role.
-bool isSeedNodeRole(Role role, const ImportState &state)
+bool isWellKnownMemberRole(Role role, const ImportState &state)
 {
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
-    const auto listsOnlyNodesWithRole = [&](const HomeReading &home) {
-        return usesMemberList(home) &&
+    const auto memberListMatchesRole = [&](const HomeReading &home) {
+        return usesStaticMemberList(home) &&
                std::ranges::all_of(state.homes, [&](const HomeReading &other) {
                    return &other == &home || home.listsMember(other.endpoint) == hasRole(other);
                });
     };
     const auto nodeCountWithRole = std::ranges::count_if(state.homes, hasRole);
     return nodeCountWithRole >= 2 && nodeCountWithRole < state.homes.size() &&
-           std::ranges::all_of(state.homes, listsOnlyNodesWithRole);
+           std::ranges::all_of(state.homes, memberListMatchesRole);
 }
 
 /// Reports a node that announces one address while the other nodes list it under another.
@@ -43,24 +44,24 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
     for (const HomeReading &home : std::as_const(state.homes))
         memberListEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
     const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedEndpoints;
-    const QString unknownEndpoint =
+    const QString unmatchedMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
-    const QString host = hostOf(unknownEndpoint);
-    // Returns true if the node uses `host` for high-availability event synchronization, but
-    // announces a different address to the cluster.
-    const auto syncsEventsOnListedHost = [&](const HomeReading &home) {
+    const QString host = hostOf(unmatchedMemberEndpoint);
+    // Returns true if the node synchronizes high-availability events on the host of the unmatched
+    // member list entry, but announces a different address to the cluster.
+    const auto usesUnmatchedHostInternally = [&](const HomeReading &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
     const auto isAbsentFromMemberLists = [&](const HomeReading &home) {
         return isIpv4(home.names.address) &&
-               (!memberListEndpoints.contains(home.endpoint) || syncsEventsOnListedHost(home));
+               (!memberListEndpoints.contains(home.endpoint) || usesUnmatchedHostInternally(home));
     };
-    const auto listsUnknownEndpoint = [&unknownEndpoint](const HomeReading &home) {
-        return home.listsMember(unknownEndpoint);
+    const auto listsUnmatchedEndpoint = [&unmatchedMemberEndpoint](const HomeReading &home) {
+        return home.listsMember(unmatchedMemberEndpoint);
     };
     if (!isIpv4(host) || isLoopback(host) ||
         std::ranges::count_if(state.homes, isAbsentFromMemberLists) != 1 ||
-        std::ranges::count_if(state.homes, listsUnknownEndpoint) < 2)
+        std::ranges::count_if(state.homes, listsUnmatchedEndpoint) < 2)
         return;
     HomeReading &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
     NodePlan &node = state.plan.nodes[home.nodeIndex];
@@ -69,13 +70,13 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
         home.settingValue(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
         {isLoopback(node.ip) ? u"node.ip.loopback"_s : u"import.member.address"_s,
          Text::tr("%1 announces %2, but is listed as %3")
-             .arg(home.id, node.endpoint(), unknownEndpoint),
+             .arg(home.id, node.endpoint(), unmatchedMemberEndpoint),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    importedEndpoints.insert(home.endpoint = unknownEndpoint);
-    if (isLoopback(node.ip) || listsUnknownEndpoint(home) || syncsEventsOnListedHost(home)) {
+    importedEndpoints.insert(home.endpoint = unmatchedMemberEndpoint);
+    if (isLoopback(node.ip) || listsUnmatchedEndpoint(home) || usesUnmatchedHostInternally(home)) {
         node.ip = host;
-        node.port = unknownEndpoint.section(u':', -1).toInt();
+        node.port = unmatchedMemberEndpoint.section(u':', -1).toInt();
     }
 }
 
@@ -98,19 +99,19 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 void checkMemberList(ImportState &state, const HomeReading &home,
                      const QSet<QString> &importedEndpoints)
 {
-    const Place memberListLocation = home.settingValue(u"clustering.members"_s).place;
+    const Place memberListPlace = home.settingValue(u"clustering.members"_s).place;
     QStringList unknownMemberEndpoints = home.names.members.keys();
     unknownMemberEndpoints.removeIf(
         [&importedEndpoints](const QString &member) { return importedEndpoints.contains(member); });
     unknownMemberEndpoints.sort();
     for (const QString &member : std::as_const(unknownMemberEndpoints))
-        state.addIssue(home, {memberListLocation.file, home.names.members[member]},
+        state.addIssue(home, {memberListPlace.file, home.names.members[member]},
                        unknownMemberIssue(home.id, member));
-    const std::optional<Role> seedNodeRole = state.plan.cluster.wellKnownMembers;
+    const std::optional<Role> wellKnownMemberRole = state.plan.cluster.wellKnownMembers;
     QList<const HomeReading *> nodesAbsentFromMemberList;
     bool listsAnyOtherNode = false;
     for (const HomeReading &other : std::as_const(state.homes)) {
-        if (&other == &home || (seedNodeRole && !other.roles.testFlag(*seedNodeRole)))
+        if (&other == &home || (wellKnownMemberRole && !other.roles.testFlag(*wellKnownMemberRole)))
             continue;
         if (home.listsMember(other.endpoint))
             listsAnyOtherNode = true;
@@ -118,7 +119,7 @@ void checkMemberList(ImportState &state, const HomeReading &home,
             nodesAbsentFromMemberList.append(&other);
     }
     for (const HomeReading *other : std::as_const(nodesAbsentFromMemberList))
-        state.addIssue(home, memberListLocation,
+        state.addIssue(home, memberListPlace,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
                             .arg(home.id, other->id, other->endpoint),
@@ -132,21 +133,22 @@ void checkMemberList(ImportState &state, const HomeReading &home,
 
 void importMembers(ImportState &state)
 {
-    const bool isCustomMembership = std::ranges::any_of(state.homes, &Home::hasCustomMembership) &&
-                                    isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
-    if (isCustomMembership || !state.quorumServerEndpoint.isEmpty())
+    const bool isCustomMembership =
+        std::ranges::any_of(state.homes, &Home::hasCustomMemberDiscovery) &&
+        isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
+    if (isCustomMembership || !state.tieBreakerServerEndpoint.isEmpty())
         state.plan.cluster.membership = Membership::Keep;
-    const auto seedNodeRole =
-        std::ranges::find_if(allRoles(), [&](Role role) { return isSeedNodeRole(role, state); });
-    if (seedNodeRole != allRoles().end())
-        state.plan.cluster.wellKnownMembers = *seedNodeRole;
-    QSet<QString> importedEndpoints{state.quorumServerEndpoint};
+    const auto wellKnownMemberRole = std::ranges::find_if(
+        allRoles(), [&](Role role) { return isWellKnownMemberRole(role, state); });
+    if (wellKnownMemberRole != allRoles().end())
+        state.plan.cluster.wellKnownMembers = *wellKnownMemberRole;
+    QSet<QString> importedEndpoints{state.tieBreakerServerEndpoint};
     for (const HomeReading &home : std::as_const(state.homes))
         importedEndpoints.insert(home.endpoint);
     if (!isCustomMembership)
         checkAnnouncedAddress(state, importedEndpoints);
     for (const HomeReading &home : std::as_const(state.homes)) {
-        if (usesMemberList(home))
+        if (usesStaticMemberList(home))
             checkMemberList(state, home, importedEndpoints);
     }
 }

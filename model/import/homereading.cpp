@@ -6,8 +6,8 @@ namespace das {
 
 namespace {
 
-/// Checks whether an XML element on the path to a setting occurs more than once, and adds the first
-/// such element to `home.duplicateElements`.
+/// Follows the XML path of `editRule` from the root, and adds the outermost element that occurs
+/// more than once to `home.duplicateElements`.
 void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeReading &home)
 {
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
@@ -18,16 +18,15 @@ void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeR
         if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const Place effectiveElementLocation = documentRoot.value(partialPath).place;
-        const Place ignoredElementLocation =
-            (effectiveElementLocation == matchingElements.first().place()
-                 ? matchingElements.last()
-                 : matchingElements.first())
+        const Place effectiveElementPlace = documentRoot.value(partialPath).place;
+        const Place ignoredElementPlace =
+            (effectiveElementPlace == matchingElements.first().place() ? matchingElements.last()
+                                                                       : matchingElements.first())
                 .place();
         home.duplicateElements.append(
             {{step.predicates.isEmpty() ? step.name : step.predicates.first().value,
-              ignoredElementLocation},
-             effectiveElementLocation.line});
+              ignoredElementPlace},
+             effectiveElementPlace.line});
         return;
     }
 }
@@ -49,7 +48,7 @@ void findSparkKeysWithoutSeparator(PackFiles &files, const EditTemplate &editRul
 
 } // namespace
 
-bool HomeReading::ignoresSetting(const QString &settingId) const
+bool HomeReading::isSettingUnused(const QString &settingId) const
 {
     const QString settingIdPrefix = settingId.section(u'.', 0, 0);
     if (settingIdPrefix == "sync"_L1)
@@ -57,7 +56,8 @@ bool HomeReading::ignoresSetting(const QString &settingId) const
     if (const auto parentSettingValue = values.constFind(settingId.section(u'.', 0, -2));
         parentSettingValue != values.cend())
         return !parentSettingValue->exists;
-    // Spark settings are ignored unless the node has the analyzer role (facts: spark, settings).
+    // A port offset option overrides the configured offset. Only analyzers read the Spark settings
+    // (facts: spark, settings).
     return (settingId == "server.offset"_L1 && names.hasPortOffsetOption) ||
            (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
            (settingIdPrefix == "ha"_L1 && !isHaWorker) ||

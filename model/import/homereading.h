@@ -9,7 +9,8 @@ namespace das {
 
 /// An XML element that occurs twice in a configuration file. The product uses only one of them.
 struct RepeatedElement {
-    ConfigValue ignored; ///< The name and position of the occurrence that the product ignores.
+    ConfigValue
+        ignoredOccurrence; ///< The name and position of the occurrence that the product ignores.
     qint64 effectiveLineNumber = 0; ///< The line of the occurrence that the product uses.
 };
 
@@ -26,6 +27,7 @@ struct HomeReading : Home {
     QList<ConfigValue> sparkKeysWithoutSeparator = {};
     QList<RepeatedElement> duplicateElements = {};
     std::optional<Roles> declaredRoles = {};
+    /// The roles that the node gets in the plan. They are based on `declaredRoles` if that is set.
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackSurvey survey = {};
@@ -35,7 +37,7 @@ struct HomeReading : Home {
     QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
-    bool ignoresSetting(const QString &settingId) const;
+    bool isSettingUnused(const QString &settingId) const;
 };
 
 /// The value that one installation folder has for a setting.
@@ -62,21 +64,21 @@ struct ImportState : ImportedCluster {
     QList<HomeReading> homes = {};
     /// The file and line from which each value was imported. The key is the value's path in the
     /// plan, such as "databases/users/name".
-    QMap<QString, Place> locationsByPlanKey = {};
+    QMap<QString, Place> sourcePlacesByPlanKey = {};
     /// Maps each reported mismatch between nodes to its index in `issues`, so that it is reported
     /// only once. The key is {issue ID, the node's value, the majority value, node ID}.
-    QHash<QStringList, qsizetype> issueIndexByMismatch{};
+    QHash<QStringList, qsizetype> issueIndexByDifferingValue{};
     /// The file positions that an issue mentions in addition to its main position, as in
     /// "Also in carbon.xml, line 12".
-    QList<Place> mergedIssueLocations = {};
+    QList<Place> secondaryIssuePlaces = {};
     /// The "host:port" of an extra server that joins the cluster only to provide a majority
     /// (quorum), and is therefore left out of the plan. Empty if there is none.
-    QString quorumServerEndpoint = {};
+    QString tieBreakerServerEndpoint = {};
 
     /// Adds an issue for a node at the given file position.
     void addIssue(const HomeReading &home, const Place &place, const IssueDraft &draft);
     /// Returns true if an issue already mentions this file position.
-    bool isReported(const Place &place) const;
+    bool hasIssueAt(const Place &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
     NodeValues collectNodeValues(const QString &settingId) const;
     /// Returns the value that most nodes have, and adds an issue for each node that differs.
@@ -86,8 +88,8 @@ struct ImportState : ImportedCluster {
                                   const QString &settingName, const QString &planKey = {});
     /// Adds one row to the import summary for each distinct value in `nodeValues`. Skips empty
     /// values and `defaultValue`.
-    void addToSummary(const QString &settingName, const NodeValues &nodeValues, bool isPlanned,
-                      const QString &defaultValue = {});
+    void addImportSummaryRows(const QString &settingName, const NodeValues &nodeValues,
+                              bool isPlanned, const QString &defaultValue = {});
 };
 
 /// Returns the most frequent value, preferring the first on a tie, or an empty value for no input.
@@ -96,8 +98,8 @@ ConfigValue mostCommonValue(const NodeValues &nodeValues);
 bool isUnanimous(const NodeValues &nodeValues);
 /// Returns the issue for a datasource that uses an embedded H2 database. The issue is an error if
 /// other nodes must be able to read that database, and a warning otherwise.
-IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source,
-                                 bool isNeededByOtherNodes);
+IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &datasourceName,
+                                 bool mustDatabaseBeShared);
 
 // The following functions are the steps of the import, in the order in which they run.
 

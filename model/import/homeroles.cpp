@@ -14,19 +14,21 @@ const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::
 QString toNodeId(const QString &folder)
 {
     static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9._-]+"_s);
-    static const QRegularExpression invalidPrefix(u"\\A[._-]+"_s);
-    return QString(folder).replace(invalidCharacters, u"-"_s).remove(invalidPrefix).left(60);
+    static const QRegularExpression leadingPunctuation(u"\\A[._-]+"_s);
+    return QString(folder).replace(invalidCharacters, u"-"_s).remove(leadingPunctuation).left(60);
 }
 
-/// Returns true if the names are non-empty and distinct, ignoring case. A single name that starts
-/// with "wso2" is rejected, because it names the product rather than the node.
+/// Returns true if the names are non-empty and distinct, ignoring case. If there is only one node,
+/// its name must not start with "wso2", because such a name describes the product, not the node.
 bool areUsableNodeIds(const QStringList &names)
 {
-    QSet<QString> seenNames;
+    QSet<QString> distinctLowerCaseNames;
     for (const QString &name : names)
-        seenNames.insert(name.toLower());
-    const bool isProductName = names.size() == 1 && seenNames.cbegin()->startsWith("wso2"_L1);
-    return seenNames.size() == names.size() && !seenNames.contains(QString()) && !isProductName;
+        distinctLowerCaseNames.insert(name.toLower());
+    const bool isNamedAfterProduct =
+        names.size() == 1 && distinctLowerCaseNames.cbegin()->startsWith("wso2"_L1);
+    return distinctLowerCaseNames.size() == names.size() &&
+           !distinctLowerCaseNames.contains(QString()) && !isNamedAfterProduct;
 }
 
 std::optional<Roles> rolesFromNodeId(const QString &id)
@@ -59,8 +61,9 @@ bool looksLikeReceiver(const HomeReading &home)
 ///
 /// A node in high-availability mode becomes an event receiver. If the cluster has no receiver, only
 /// the first node becomes one, because two would publish each event twice. Nodes with Spark
-/// settings become analyzers; if there are no such nodes, all guessed nodes do.
-void guessRoles(QList<HomeReading> &homes)
+/// settings become analyzers. If no node has Spark settings, every node with unknown roles becomes
+/// an analyzer.
+void guessRolesFromSettings(QList<HomeReading> &homes)
 {
     const bool anyNodeHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
     bool hasReceiver = std::ranges::any_of(homes, [](const HomeReading &home) {
@@ -79,21 +82,23 @@ void guessRoles(QList<HomeReading> &homes)
 /// Returns true if the nodes form WSO2's "minimum high availability" (HA) deployment: exactly two
 /// nodes, each with all roles.
 ///
-/// Both nodes must be in HA mode. As an exception, two nodes with Spark settings also qualify if
-/// one is in HA mode or if the roles of both are known.
+/// The pair must meet one of these conditions:
+/// - Both nodes look like event receivers.
+/// - Both nodes have Spark settings, and one looks like an event receiver.
+/// - Both nodes have Spark settings and declared roles.
 bool isMinimumHaPair(const QList<HomeReading> &homes)
 {
     const auto mayHaveAllRoles = [](const HomeReading &home) {
         return home.declaredRoles ? home.declaredRoles == kAllRoles : !rolesFromNodeId(home.id);
     };
-    const auto haNodeCount = std::ranges::count_if(homes, looksLikeReceiver);
+    const auto likelyReceiverCount = std::ranges::count_if(homes, looksLikeReceiver);
     const auto hasDeclaredRoles = [](const HomeReading &home) {
         return home.declaredRoles.has_value();
     };
     return homes.size() == 2 && std::ranges::all_of(homes, mayHaveAllRoles) &&
-           (haNodeCount == 2 ||
+           (likelyReceiverCount == 2 ||
             (std::ranges::all_of(homes, hasSparkSettings) &&
-             (haNodeCount == 1 || std::ranges::all_of(homes, hasDeclaredRoles))));
+             (likelyReceiverCount == 1 || std::ranges::all_of(homes, hasDeclaredRoles))));
 }
 
 /// Derives a node's roles from the Java options that disable roles. The options come from the
@@ -124,18 +129,18 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
 
 void assignNodeIds(QList<HomeReading> &homes)
 {
-    QList<QStringList> candidateNodeIdLists(6);
+    QList<QStringList> nodeIdsPerNamingScheme(6);
     for (const HomeReading &home : homes) {
         const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
-        const auto folder = [&home](int levelFromEnd) {
-            return home.path.section(u'/', -levelFromEnd, -levelFromEnd);
+        const auto folder = [&home](int pathSegmentFromEnd) {
+            return home.path.section(u'/', -pathSegmentFromEnd, -pathSegmentFromEnd);
         };
         QStringList names{folder(1), host.section(u'.', 0, 0), folder(2), folder(3), folder(4)};
-        names.append(u"node%1"_s.arg(candidateNodeIdLists.first().size() + 1));
+        names.append(u"node%1"_s.arg(nodeIdsPerNamingScheme.first().size() + 1));
         for (qsizetype i = 0; i < names.size(); ++i)
-            candidateNodeIdLists[i].append(toNodeId(names[i]));
+            nodeIdsPerNamingScheme[i].append(toNodeId(names[i]));
     }
-    const QStringList ids = *std::ranges::find_if(candidateNodeIdLists, areUsableNodeIds);
+    const QStringList ids = *std::ranges::find_if(nodeIdsPerNamingScheme, areUsableNodeIds);
     for (qsizetype i = 0; i < homes.size(); ++i)
         homes[i].id = ids[i];
 }
@@ -151,14 +156,14 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
         return Pattern::MinimumHa;
     }
     for (HomeReading &home : homes) {
-        const std::optional<Roles> knownRoles =
+        const std::optional<Roles> declaredOrNamedRoles =
             home.declaredRoles ? home.declaredRoles : rolesFromNodeId(home.id);
-        home.rolesAreKnown = knownRoles.has_value();
-        home.roles = knownRoles.value_or(Roles());
+        home.rolesAreKnown = declaredOrNamedRoles.has_value();
+        home.roles = declaredOrNamedRoles.value_or(Roles());
     }
-    guessRoles(homes);
-    // The dashboard role cannot be detected from Java options, so the last node gets that role if
-    // no other node has it.
+    guessRolesFromSettings(homes);
+    // Java options do not reveal which node serves the dashboard. If no node has that role, it is
+    // given to the last node in the list, provided that this node has declared roles.
     Roles rolesOfAllNodes;
     for (const HomeReading &home : std::as_const(homes))
         rolesOfAllNodes |= home.roles;

@@ -15,7 +15,7 @@ namespace {
 /// reported as an issue instead.
 void importValue(ImportState &state, const QString &planKey, const ConfigValue &configuredValue)
 {
-    state.locationsByPlanKey.insert(planKey, configuredValue.place);
+    state.sourcePlacesByPlanKey.insert(planKey, configuredValue.place);
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
     if (const QVariant value = valueFromText(configuredValue.text, currentPlanValue);
         value.isValid())
@@ -34,20 +34,20 @@ void importValue(ImportState &state, const QString &planKey, const ConfigValue &
 void importMajorityValue(ImportState &state, const QString &planKey, const NodeValues &nodeValues,
                          const QString &issueId, const QString &settingName)
 {
-    state.addToSummary(settingName, nodeValues, true);
+    state.addImportSummaryRows(settingName, nodeValues, true);
     if (!nodeValues.isEmpty())
         importValue(state, planKey,
                     state.resolveByMajority(nodeValues, issueId, settingName, planKey));
 }
 
-void importPerNodeValue(ImportState &state, const QString &key, const QString &settingId)
+void importSettingForEachNode(ImportState &state, const QString &key, const QString &settingId)
 {
     for (const NodeValue &nodeValue : state.collectNodeValues(settingId)) {
         const QString planKey = nodeValue.home->nodeKey() + u'/' + key;
         const std::optional<PlanValue> planValue = valueAt(state.plan, planKey);
-        if (planValue && !state.locationsByPlanKey.contains(planKey)) {
+        if (planValue && !state.sourcePlacesByPlanKey.contains(planKey)) {
             importValue(state, planKey, nodeValue.value);
-            state.addToSummary(Text::tr(planValue->setting->label), {nodeValue}, true);
+            state.addImportSummaryRows(Text::tr(planValue->setting->label), {nodeValue}, true);
         }
     }
 }
@@ -66,21 +66,21 @@ void importSettingForRule(ImportState &state, const EditTemplate &editRule)
         editRule.displayName.isEmpty() ? key : translateProfileText(editRule.displayName);
     const QString issueId = editRule.issueId.isEmpty() ? u"import.setting"_s : editRule.issueId;
     if (key.startsWith("node/"_L1))
-        return importPerNodeValue(state, placeholderMatch.captured(2), editRule.op.id);
-    if (valueAt(state.plan, key) && !state.locationsByPlanKey.contains(key))
+        return importSettingForEachNode(state, placeholderMatch.captured(2), editRule.op.id);
+    if (valueAt(state.plan, key) && !state.sourcePlacesByPlanKey.contains(key))
         return importMajorityValue(state, key, state.collectNodeValues(editRule.op.id), issueId,
                                    settingName);
     const NodeValues nodeValues =
         editRule.displayName.isEmpty() ? NodeValues() : state.collectNodeValues(editRule.op.id);
-    state.addToSummary(settingName, nodeValues, !editRule.op.reason.isEmpty(),
-                       editRule.op.defaultValue.value_or(QString()));
+    state.addImportSummaryRows(settingName, nodeValues, !editRule.op.reason.isEmpty(),
+                               editRule.op.defaultValue.value_or(QString()));
     if (!editRule.issueId.isEmpty())
         state.resolveByMajority(nodeValues, issueId, settingName);
 }
 
 /// Imports the plan settings that do not appear literally in the configuration files and must be
 /// inferred, such as the kind of event store.
-void importInferredSettings(ImportState &state)
+void inferImplicitPlanSettings(ImportState &state)
 {
     const auto majorityValue = [&state](const QString &settingId) {
         return mostCommonValue(state.collectNodeValues(settingId));
@@ -110,27 +110,27 @@ void importInferredSettings(ImportState &state)
 /// import summary. A node counts as using the vault if any datasource password has a vault alias.
 void importDatasourceSettings(ImportState &state)
 {
-    NodeValues vaultUsageByNode;
+    NodeValues vaultSettingOfEachNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        ConfigValue usesVault{valueToText(false), home.sources.value(0).place};
+        ConfigValue vaultSetting{valueToText(false), home.sources.value(0).place};
         for (const DataSource &source : home.sources) {
             poolSizesByDatasource[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
             if (!source.alias.isEmpty())
-                usesVault = {valueToText(true), source.place};
+                vaultSetting = {valueToText(true), source.place};
         }
-        vaultUsageByNode.append({&home, usesVault});
+        vaultSettingOfEachNode.append({&home, vaultSetting});
     }
-    importMajorityValue(state, u"cluster/secureVault"_s, vaultUsageByNode, u"import.vault.use"_s,
-                        Text::tr("the use of Secure Vault"));
+    importMajorityValue(state, u"cluster/secureVault"_s, vaultSettingOfEachNode,
+                        u"import.vault.use"_s, Text::tr("the use of Secure Vault"));
     for (const auto &[name, nodeValues] : poolSizesByDatasource.asKeyValueRange())
-        state.addToSummary(Text::tr("the largest pool of %1").arg(name), nodeValues, false,
-                           u"50"_s);
+        state.addImportSummaryRows(Text::tr("the largest pool of %1").arg(name), nodeValues, false,
+                                   u"50"_s);
 }
 
-/// Imports the node that commits artifacts to Subversion, and reports any further one. Exactly one
-/// node may commit (facts: subversion, synchronizer).
+/// Imports the first node that commits artifacts to Subversion. Other committing nodes are
+/// reported, because exactly one node may commit (facts: subversion, synchronizer).
 void importSvnCommitterNode(ImportState &state)
 {
     QString &committerNodeId = state.plan.deploymentSync.autoCommitNode;
@@ -142,7 +142,7 @@ void importSvnCommitterNode(ImportState &state)
                             Text::tr("%1 and %2 both commit").arg(home->id, committerNodeId),
                             Text::tr("Two nodes that commit overwrite each other's artifacts."),
                             Text::tr("Set AutoCommit to false on all but one")});
-        else if (commits.text == "true"_L1 || !state.locationsByPlanKey.contains(key))
+        else if (commits.text == "true"_L1 || !state.sourcePlacesByPlanKey.contains(key))
             importValue(state, key,
                         {commits.text == "true"_L1 ? home->id : QString(), commits.place});
     }
@@ -158,7 +158,7 @@ void importSettings(ImportState &state)
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
             importSettingForRule(state, editRule);
     }
-    importInferredSettings(state);
+    inferImplicitPlanSettings(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
     for (const HomeReading &home : std::as_const(state.homes)) {

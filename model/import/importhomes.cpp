@@ -19,15 +19,15 @@ namespace das {
 namespace {
 
 tl::unexpected<UnsupportedHome> unsupportedHomeError(const Error &error,
-                                                     const QStringList &candidates = {})
+                                                     const QStringList &candidateProductIds = {})
 {
-    return tl::unexpected(UnsupportedHome{error, true, candidates});
+    return tl::unexpected(UnsupportedHome{error, true, candidateProductIds});
 }
 
 /// The most recently parsed plan file. All nodes usually have the same plan file in their backup
 /// folders, so this cache avoids parsing it once per node.
 struct DeployedPlanCache {
-    QByteArray json;
+    QByteArray planJson;
     ClusterPlan plan;
 };
 
@@ -39,10 +39,11 @@ void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
     backups.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
     if (backups.isEmpty())
         return;
-    const QByteArray json = readRegularFile(backups.last().folder() + u'/' + kBackupPlanFileName)
-                                .value_or(QByteArray());
-    if (json != planCache.json)
-        planCache = {json, planFromJson(json, {}).value_or(ClusterPlan())};
+    const QByteArray planJson =
+        readRegularFile(backups.last().folder() + u'/' + kBackupPlanFileName)
+            .value_or(QByteArray());
+    if (planJson != planCache.planJson)
+        planCache = {planJson, planFromJson(planJson, {}).value_or(ClusterPlan())};
     const auto node = std::ranges::find(planCache.plan.nodes, home.endpoint, &NodePlan::endpoint);
     if (node != planCache.plan.nodes.end())
         home.declaredRoles = node->roles;
@@ -51,30 +52,33 @@ void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
 /// Excludes a quorum-only server from the import. Such a server uses only embedded databases and
 /// joins the cluster just to prevent a split brain (facts: clustering, split brain). As a node of
 /// the plan, it would wrongly receive shards of the search index.
-void excludeQuorumMember(ImportState &state)
+void omitTieBreakerServer(ImportState &state)
 {
-    const auto member = std::ranges::find_if(state.homes, [](const HomeReading &home) {
+    const auto tieBreaker = std::ranges::find_if(state.homes, [](const HomeReading &home) {
         return home.isClustered &&
                std::ranges::all_of(home.sources, isEmbeddedUrl, &DataSource::url);
     });
-    if (member == state.homes.end() || state.homes.size() < 3 ||
+    if (tieBreaker == state.homes.end() || state.homes.size() < 3 ||
         !(state.homes[0].survey.isQuorumEnabled || state.homes[1].survey.isQuorumEnabled))
         return;
-    state.quorumServerEndpoint = member->endpoint;
-    state.issues.append({u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
-                         Text::tr("%1 only counts for the quorum").arg(state.quorumServerEndpoint),
-                         Text::tr("DAS Setup does not change this server or the member lists."),
-                         Fix{Text::tr("Nothing to do")}, Place{member->survey.path}});
-    state.homes.erase(member);
+    state.tieBreakerServerEndpoint = tieBreaker->endpoint;
+    state.issues.append(
+        {u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
+         Text::tr("%1 only counts for the quorum").arg(state.tieBreakerServerEndpoint),
+         Text::tr("DAS Setup does not change this server or the member lists."),
+         Fix{Text::tr("Nothing to do")}, Place{tieBreaker->survey.path}});
+    state.homes.erase(tieBreaker);
 }
 
-/// Adds a node to the plan for each installation folder, and returns the information about the
-/// folders that validate() needs. Reports unconfigured folders and removes them from `state.homes`.
+/// Adds a node to the plan for each installation folder. Unconfigured folders are reported and
+/// removed from `state.homes`.
+///
+/// Returns the surveys of the folders, which validate() needs.
 PackSurveys addNodes(ImportState &state)
 {
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
-    PackSurveys inspectionResults;
+    PackSurveys folderSurveys;
     for (HomeReading &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
@@ -84,8 +88,8 @@ PackSurveys addNodes(ImportState &state)
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
         home.survey.path = home.path;
-        inspectionResults.homes.insert(node.filesPath(), home.survey);
-        state.locationsByPlanKey.insert(home.nodeKey() + u"/home"_s, {home.path});
+        folderSurveys.homes.insert(node.filesPath(), home.survey);
+        state.sourcePlacesByPlanKey.insert(home.nodeKey() + u"/home"_s, {home.path});
         if (home.survey.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
@@ -94,25 +98,25 @@ PackSurveys addNodes(ImportState &state)
                             Text::tr("Configure it, or do not import it")});
     }
     state.homes.removeIf([](const HomeReading &home) { return home.survey.editedFiles.isEmpty(); });
-    return inspectionResults;
+    return folderSurveys;
 }
 
 /// Adds the issues that validate() finds, each with the file and line that its value came from.
 /// Issues that the import has already reported in more detail are skipped.
-void addValidationIssues(ImportState &state, const PackSurveys &inspectionResults)
+void addValidationIssues(ImportState &state, const PackSurveys &folderSurveys)
 {
-    const QList<Issue> importIssues = state.issues;
-    for (Issue &issue : validate(state.plan, &state.profile, inspectionResults)) {
+    const QList<Issue> alreadyReportedIssues = state.issues;
+    for (Issue &issue : validate(state.plan, &state.profile, folderSurveys)) {
         const QString node = issue.where.section(u'/', 0, 1);
         const auto isSameIssue = [&](const Issue &other) {
             return (other.id == "import.home.stock"_L1 && other.where == node) ||
                    (other.id == "import.value"_L1 && other.where == issue.where) ||
                    (other.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
         };
-        issue.place = state.locationsByPlanKey.value(
-            issue.where, state.locationsByPlanKey.value(node + u"/home"_s));
-        // The imported folders may be local copies, whose paths differ from the real paths on the
-        // hosts. In that case, issues about Spark's installation path are dropped or downgraded.
+        issue.place = state.sourcePlacesByPlanKey.value(
+            issue.where, state.sourcePlacesByPlanKey.value(node + u"/home"_s));
+        // The imported folders may be local copies, whose paths differ from those on the hosts. So
+        // differing Spark paths are not reported, and a missing symbolic link is only a warning.
         if (issue.id == "spark.home.different"_L1 && needsProductPack(state.plan))
             continue;
         if (issue.id == "spark.symbolic-link.missing"_L1 && needsProductPack(state.plan)) {
@@ -121,7 +125,8 @@ void addValidationIssues(ImportState &state, const PackSurveys &inspectionResult
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
         }
-        if (issue.id != "pack.datasources"_L1 && std::ranges::none_of(importIssues, isSameIssue))
+        if (issue.id != "pack.datasources"_L1 &&
+            std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);
     }
 }
@@ -135,10 +140,10 @@ void dropClusterIssuesIfStandalone(ImportState &state)
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
-    static const QRegularExpression standaloneIssueIds(
+    static const QRegularExpression standaloneIssueIdPattern(
         uR"(\Aimport\.(datasource|file|node)\.|\.twice\z)"_s);
     state.issues.removeIf([](const Issue &issue) {
-        return !isPackContentRule(issue.id) && !issue.id.contains(standaloneIssueIds);
+        return !isPackContentRule(issue.id) && !issue.id.contains(standaloneIssueIdPattern);
     });
     state.addIssue(home, home.settingValue(u"clustering.enable"_s).place,
                    {u"import.standalone"_s, Text::tr("%1 is a standalone server").arg(home.id),
@@ -188,27 +193,27 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     ImportState state{{}, *opened.profile};
     state.plan.product = opened.profile->id;
     DeployedPlanCache planCache;
-    // Most values are equal on all nodes, so they are interned to save memory.
-    QSet<QString> internedTexts;
+    // Most values are equal on all nodes, so equal strings share one copy to save memory.
+    QSet<QString> sharedStrings;
     for (const OpenedHome &openedHome : opened.homes) {
         Result<HomeReading> home = readHomeForImport(openedHome, state.profile);
         if (!home)
             return tl::unexpected(home.error());
         for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())
-            home->names.members.insert(*internedTexts.insert(member), line);
+            home->names.members.insert(*sharedStrings.insert(member), line);
         for (ConfigValue &value : home->values)
-            value.text = *internedTexts.insert(value.text);
+            value.text = *sharedStrings.insert(value.text);
         readDeployedRoles(*home, planCache);
         state.homes.append(*std::move(home));
     }
-    excludeQuorumMember(state);
-    const PackSurveys inspectionResults = addNodes(state);
+    omitTieBreakerServer(state);
+    const PackSurveys folderSurveys = addNodes(state);
     if (!state.homes.isEmpty()) {
         importSettings(state);
         importDatabases(state);
         importMembers(state);
         checkHomes(state);
-        addValidationIssues(state, inspectionResults);
+        addValidationIssues(state, folderSurveys);
         reportPlannedChanges(state);
         dropClusterIssuesIfStandalone(state);
     }

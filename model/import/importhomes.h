@@ -32,7 +32,7 @@ struct UnsupportedHome {
     Error error;
     /// True if the path was rejected, for example because it contains no supported product. False
     /// if the import failed because of an error while reading the files.
-    bool isUnsupported = false;
+    bool isPathRejected = false;
     /// The IDs of the possible products, if the files do not identify a single one.
     QStringList candidates;
 };
@@ -50,7 +50,7 @@ struct ImportSummaryRow {
     QString value;
     QString nodes; ///< The nodes that have this value, such as "all 7" or "node1, node2".
     QString file;  ///< The name of the file that contains the setting, such as "carbon.xml".
-    /// True if the plan contains the setting. Otherwise a deployment leaves it unchanged.
+    /// True if the plan contains the setting. A deployment does not change unplanned settings.
     bool isPlanned = false;
 
     bool operator==(const ImportSummaryRow &) const = default;
