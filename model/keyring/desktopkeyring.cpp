@@ -46,20 +46,21 @@ KeyringReply::Kind replyKindForError(QKeychain::Error error)
 
 /// Starts a QtKeychain job and calls `onReply` exactly once, when the job finishes or times out.
 ///
-/// A finished job deletes itself. An unfinished job is deliberately leaked, because the keyring
-/// service may still reply to it.
+/// A finished job deletes itself. A job that never finishes is never deleted, because a late reply
+/// of the keyring service would access the deleted job.
 template <typename Job, typename PasswordExtractor>
 void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
                       std::chrono::milliseconds timeout, QObject *context,
-                      const Keyring::Callback &onReply, const PasswordExtractor &extractPassword)
+                      const Keyring::ReplyCallback &onReply,
+                      const PasswordExtractor &extractPassword)
 {
     if (!hasSessionBus()) {
         QTimer::singleShot(0, context, [onReply] { onReply({}); });
         return;
     }
-    const auto replyOnce = [pendingCallback = std::make_shared<Keyring::Callback>(onReply)](
+    const auto replyOnce = [pendingCallback = std::make_shared<Keyring::ReplyCallback>(onReply)](
                                const KeyringReply &reply) {
-        if (const Keyring::Callback callback = std::exchange(*pendingCallback, nullptr))
+        if (const Keyring::ReplyCallback callback = std::exchange(*pendingCallback, nullptr))
             callback(reply);
     };
     job->setKey(key);
@@ -74,18 +75,18 @@ void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
     job.release()->start();
 }
 
-QString extractNoPassword(const QKeychain::Job & /*job*/)
+QString returnEmptyPassword(const QKeychain::Job & /*job*/)
 {
     return {};
 }
 
 } // namespace
 
-void DesktopKeyring::read(const QString &key, const Callback &onReply)
+void DesktopKeyring::read(const QString &key, const ReplyCallback &onReply)
 {
     // An empty password is treated as a missing entry, because KWallet reports a refused read as a
     // success with an empty password.
-    const Callback onRead = [onReply](const KeyringReply &readReply) {
+    const ReplyCallback onRead = [onReply](const KeyringReply &readReply) {
         const bool isPasswordEmpty =
             readReply.kind == KeyringReply::Done && readReply.password.isEmpty();
         onReply(isPasswordEmpty ? KeyringReply{KeyringReply::Absent, {}} : readReply);
@@ -95,18 +96,19 @@ void DesktopKeyring::read(const QString &key, const Callback &onReply)
                      [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
 }
 
-void DesktopKeyring::write(const QString &key, const QString &password, const Callback &onReply)
+void DesktopKeyring::write(const QString &key, const QString &password,
+                           const ReplyCallback &onReply)
 {
     auto job = std::make_unique<QKeychain::WritePasswordJob>(kKeyringServiceName);
     job->setTextData(password);
     startKeychainJob(std::move(job), key, m_replyTimeout, &m_callbackContext, onReply,
-                     extractNoPassword);
+                     returnEmptyPassword);
 }
 
-void DesktopKeyring::remove(const QString &key, const Callback &onReply)
+void DesktopKeyring::remove(const QString &key, const ReplyCallback &onReply)
 {
     startKeychainJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key,
-                     m_replyTimeout, &m_callbackContext, onReply, extractNoPassword);
+                     m_replyTimeout, &m_callbackContext, onReply, returnEmptyPassword);
 }
 
 } // namespace das

@@ -14,17 +14,17 @@ namespace das {
 /// stored in plain text as a fallback. This class requires a QCoreApplication.
 class DesktopKeyring : public Keyring {
 public:
-    /// Creates a keyring whose requests end with KeyringReply::NoKeyring after `timeout`. Allow
-    /// time for the user to unlock a locked keyring.
+    /// A request that gets no reply within `timeout` ends with KeyringReply::NoKeyring. Choose a
+    /// timeout that leaves the user enough time to unlock the keyring.
     explicit DesktopKeyring(std::chrono::milliseconds timeout) : m_replyTimeout(timeout) {}
 
-    void read(const QString &key, const Callback &onReply) override;
-    void write(const QString &key, const QString &password, const Callback &onReply) override;
-    void remove(const QString &key, const Callback &onReply) override;
+    void read(const QString &key, const ReplyCallback &onReply) override;
+    void write(const QString &key, const QString &password, const ReplyCallback &onReply) override;
+    void remove(const QString &key, const ReplyCallback &onReply) override;
 
 private:
     std::chrono::milliseconds m_replyTimeout;
-    /// The context object of all connections and timers. Destroying it cancels pending callbacks.
+    /// The context object for QObject::connect() and timers. Destroying it cancels all callbacks.
     QObject m_callbackContext;
 };
 

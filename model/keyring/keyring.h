@@ -27,15 +27,16 @@ struct KeyringReply {
 /// Each callback is called once from the event loop, and never after the keyring is destroyed.
 class Keyring {
 public:
-    using Callback = std::function<void(const KeyringReply &)>;
+    using ReplyCallback = std::function<void(const KeyringReply &)>;
 
     Keyring() = default;
     virtual ~Keyring() = default;
     Q_DISABLE_COPY_MOVE(Keyring)
 
-    virtual void read(const QString &key, const Callback &onReply) = 0;
-    virtual void write(const QString &key, const QString &password, const Callback &onReply) = 0;
-    virtual void remove(const QString &key, const Callback &onReply) = 0;
+    virtual void read(const QString &key, const ReplyCallback &onReply) = 0;
+    virtual void write(const QString &key, const QString &password,
+                       const ReplyCallback &onReply) = 0;
+    virtual void remove(const QString &key, const ReplyCallback &onReply) = 0;
 };
 
 } // namespace das

@@ -25,13 +25,13 @@ QString databaseKeyringKey(DatabaseConnection connection, const QString &url, co
     }
     // On Oracle, each database is a separate user. If the plan names no user, all these users share
     // one password, so the keyring key contains "*" instead of a user name.
-    const bool isKeyForAllUsers = user.isEmpty() && connection.type->usesUserAsDatabase;
-    if (connection.host.isEmpty() || (user.isEmpty() && !isKeyForAllUsers))
+    const bool usersShareOnePassword = user.isEmpty() && connection.type->usesUserAsDatabase;
+    if (connection.host.isEmpty() || (user.isEmpty() && !usersShareOnePassword))
         return {};
     const QString host =
         connection.host.contains(u':') ? u"[%1]"_s.arg(connection.host) : connection.host;
     return u"%1://%2@%3:%4"_s.arg(connection.type->name,
-                                  isKeyForAllUsers ? u"*"_s : percentEncodedUser(user),
+                                  usersShareOnePassword ? u"*"_s : percentEncodedUser(user),
                                   host.toLower(), QString::number(connection.port));
 }
 
@@ -68,7 +68,7 @@ QString keyringKey(const ClusterPlan &plan, const QString &name)
     return {};
 }
 
-QStringList keyringPasswordNames(const ClusterPlan &plan)
+QStringList passwordNamesToLookUp(const ClusterPlan &plan)
 {
     QStringList names;
     for (const DatabaseConnection &connection : plan.connections)

@@ -12,6 +12,6 @@ namespace das {
 QString keyringKey(const ClusterPlan &plan, const QString &name);
 
 /// Returns the names of all passwords that the plan may need from the keyring.
-QStringList keyringPasswordNames(const ClusterPlan &plan);
+QStringList passwordNamesToLookUp(const ClusterPlan &plan);
 
 } // namespace das

@@ -58,7 +58,7 @@ private slots:
         QCOMPARE(keyOf(u"connections.reports.password"_s), u"oracle://*@ora:1522"_s);
         QCOMPARE(keyOf(u"databases.metrics.password"_s), u"oracle://DAS_METRICS@ora:1522"_s);
         QCOMPARE(keyOf(u"connections.gone.password"_s), QString());
-        QCOMPARE(keyringPasswordNames(plan),
+        QCOMPARE(passwordNamesToLookUp(plan),
                  (QStringList{u"mysql.password"_s, u"connections.reports.password"_s,
                               u"databases.users.password"_s, u"databases.metrics.password"_s,
                               u"svn.password"_s}));

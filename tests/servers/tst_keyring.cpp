@@ -34,17 +34,18 @@ KeyringReply answerTo(const Ask &ask)
 
 KeyringReply read(Keyring &ring, const QString &key)
 {
-    return answerTo([&](const Keyring::Callback &done) { ring.read(key, done); });
+    return answerTo([&](const Keyring::ReplyCallback &done) { ring.read(key, done); });
 }
 
 KeyringReply::Kind write(Keyring &ring, const QString &key, const QString &password)
 {
-    return answerTo([&](const Keyring::Callback &done) { ring.write(key, password, done); }).kind;
+    return answerTo([&](const Keyring::ReplyCallback &done) { ring.write(key, password, done); })
+        .kind;
 }
 
 KeyringReply::Kind remove(Keyring &ring, const QString &key)
 {
-    return answerTo([&](const Keyring::Callback &done) { ring.remove(key, done); }).kind;
+    return answerTo([&](const Keyring::ReplyCallback &done) { ring.remove(key, done); }).kind;
 }
 
 } // namespace

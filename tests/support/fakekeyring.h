@@ -11,20 +11,20 @@ namespace das::test {
 /// An in-memory keyring that replies from the event loop, like a real keyring.
 class FakeKeyring : public Keyring {
 public:
-    void read(const QString &key, const Callback &onReply) override
+    void read(const QString &key, const ReplyCallback &onReply) override
     {
         ++readCount;
         const bool hasEntry = entries.contains(key);
         replyLater(onReply,
                    {hasEntry ? KeyringReply::Done : KeyringReply::Absent, entries.value(key)});
     }
-    void write(const QString &key, const QString &password, const Callback &onReply) override
+    void write(const QString &key, const QString &password, const ReplyCallback &onReply) override
     {
         if (replyStatus == KeyringReply::Done)
             entries.insert(key, password);
         replyLater(onReply, {KeyringReply::Done, {}});
     }
-    void remove(const QString &key, const Callback &onReply) override
+    void remove(const QString &key, const ReplyCallback &onReply) override
     {
         if (replyStatus == KeyringReply::Done)
             entries.remove(key);
@@ -37,7 +37,7 @@ public:
     int readCount = 0;
 
 private:
-    void replyLater(const Callback &onReply, KeyringReply reply)
+    void replyLater(const ReplyCallback &onReply, KeyringReply reply)
     {
         if (replyStatus != KeyringReply::Done)
             reply = {replyStatus, {}};

@@ -83,7 +83,7 @@ void RememberedPasswords::updateKeyringKeys()
 {
     if (m_keyring == nullptr)
         return;
-    const QStringList names = keyringPasswordNames(m_session.plan());
+    const QStringList names = passwordNamesToLookUp(m_session.plan());
     m_entriesByPasswordName.removeIf([&names](auto entry) { return !names.contains(entry.key()); });
     for (const QString &name : names) {
         const QString key = keyringKey(m_session.plan(), name);
@@ -122,9 +122,9 @@ void RememberedPasswords::applyStoredPassword(const QString &name, const QString
         m_session.setSecret(name, password);
 }
 
-Keyring::Callback
+Keyring::ReplyCallback
 RememberedPasswords::callbackIgnoringStaleReply(const QString &name,
-                                                const Keyring::Callback &handleReply)
+                                                const Keyring::ReplyCallback &handleReply)
 {
     return [self = QPointer(this), name, key = m_entriesByPasswordName.value(name).key,
             handleReply](const KeyringReply &reply) {
@@ -137,8 +137,9 @@ RememberedPasswords::callbackIgnoringStaleReply(const QString &name,
     };
 }
 
-Keyring::Callback RememberedPasswords::storeCallback(const QString &name,
-                                                     const std::optional<QString> &storedPassword)
+Keyring::ReplyCallback
+RememberedPasswords::storeCallback(const QString &name,
+                                   const std::optional<QString> &storedPassword)
 {
     return callbackIgnoringStaleReply(name,
                                       [this, name, storedPassword](const KeyringReply &reply) {

@@ -57,10 +57,10 @@ private:
     void applyStoredPassword(const QString &name, const QString &password);
     /// Returns a callback that passes a keyring reply on to `handleReply`. The callback drops the
     /// reply if the password's user name or server has changed since the request.
-    Keyring::Callback callbackIgnoringStaleReply(const QString &name,
-                                                 const Keyring::Callback &handleReply);
-    Keyring::Callback storeCallback(const QString &name,
-                                    const std::optional<QString> &storedPassword);
+    Keyring::ReplyCallback callbackIgnoringStaleReply(const QString &name,
+                                                      const Keyring::ReplyCallback &handleReply);
+    Keyring::ReplyCallback storeCallback(const QString &name,
+                                         const std::optional<QString> &storedPassword);
     std::optional<QString> sessionPassword(const QString &name) const;
 
     PlanSession &m_session;
