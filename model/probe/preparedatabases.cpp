@@ -12,7 +12,7 @@ namespace {
 
 /// Reads the SQL scripts that create the tables from the product pack (the DAS zip file). Fails if
 /// the pack cannot be read.
-Result<TableScripts> readTableScripts(const ClusterWork &work)
+Result<TableScriptsByPath> readTableScripts(const ClusterWork &work)
 {
     // A plan without a product pack describes nodes that are already installed. Their tables exist,
     // so no SQL scripts are needed.
@@ -22,7 +22,7 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
     if (!pack)
         return tl::unexpected(pack.error());
     const QString folder = work.profile->analyticsFolder();
-    TableScripts scripts;
+    TableScriptsByPath scripts;
     for (const DatabaseServer &server : databaseServers(work.plan)) {
         for (const TableCreationMethod source :
              {TableCreationMethod::ServerScript, TableCreationMethod::MetricsScript}) {
@@ -56,7 +56,7 @@ QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan)
 
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const CancelCheck &isCancelled)
 {
-    const Result<TableScripts> scripts = readTableScripts(work);
+    const Result<TableScriptsByPath> scripts = readTableScripts(work);
     if (!scripts)
         return tl::unexpected(scripts.error());
     const ProbeInput input{work.plan, work.profile, work.secrets};

@@ -62,7 +62,7 @@ private slots:
         const Result<MySqlGreeting> read =
             parseGreeting("\xff\x69\x04Host '10.0.0.9' is blocked"_ba);
         QVERIFY_OK(read);
-        QCOMPARE(read->refusalCode, 1129U);
+        QCOMPARE(read->serverErrorCode, 1129U);
         QCOMPARE(read->refusalReason, u"Host '10.0.0.9' is blocked"_s);
         QCOMPARE(parseGreeting("\xff\x10\x04#08004Too many connections"_ba)->refusalReason,
                  u"Too many connections"_s);
@@ -191,9 +191,9 @@ private slots:
         QTest::addColumn<QString>("options");
         QTest::addColumn<int>("use");
         QTest::addColumn<bool>("checks");
-        const auto never = int(TlsMode::Use::Never);
-        const auto offered = int(TlsMode::Use::IfOffered);
-        const auto always = int(TlsMode::Use::Always);
+        const auto never = int(TlsMode::Policy::NeverEncrypt);
+        const auto offered = int(TlsMode::Policy::EncryptIfOffered);
+        const auto always = int(TlsMode::Policy::AlwaysEncrypt);
         QTest::newRow("nothing") << QString() << offered << false;
         QTest::newRow("other options") << u"autoReconnect=true"_s << offered << false;
         QTest::newRow("off") << u"a=b&useSSL=false"_s << never << false;
@@ -212,7 +212,7 @@ private slots:
     {
         QFETCH(const QString, options);
         const TlsMode tlsMode = mySqlTlsMode(options);
-        QTEST(int(tlsMode.use), "use");
+        QTEST(int(tlsMode.policy), "use");
         QTEST(tlsMode.checksCertificate, "checks");
     }
 

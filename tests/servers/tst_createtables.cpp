@@ -88,21 +88,21 @@ private slots:
     void mysql_databases_get_the_tables_of_their_version_once_data()
     {
         QTest::addColumn<QString>("product");
-        QTest::addColumn<TableScripts>("scripts");
+        QTest::addColumn<TableScriptsByPath>("scripts");
         QTest::newRow("the old script, with dates that are none")
             << u"wso2das-3.0.0"_s
-            << TableScripts{{u"dbscripts/mysql.sql"_s, kMySql},
-                            {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
+            << TableScriptsByPath{{u"dbscripts/mysql.sql"_s, kMySql},
+                                  {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
         QTest::newRow("the script for MySQL 5.7")
             << u"wso2das-3.1.0"_s
-            << TableScripts{{u"dbscripts/mysql.sql"_s, "NEVER RUN"},
-                            {u"dbscripts/mysql5.7.sql"_s, kNewMySql},
-                            {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
+            << TableScriptsByPath{{u"dbscripts/mysql.sql"_s, "NEVER RUN"},
+                                  {u"dbscripts/mysql5.7.sql"_s, kNewMySql},
+                                  {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
     }
     void mysql_databases_get_the_tables_of_their_version_once()
     {
         QFETCH(const QString, product);
-        QFETCH(const TableScripts, scripts);
+        QFETCH(const TableScriptsByPath, scripts);
         ProbeInput input = inputFor(product);
         m_mysql.use(input.plan, u"das"_s);
         dropDatabases(input.plan);
@@ -172,8 +172,9 @@ private slots:
         m_mysql.use(input.plan, u"das"_s);
         dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
-        const TableScripts scripts{{u"dbscripts/mysql.sql"_s, kMySql + ";\nCREATE NONSENSE;\n"},
-                                   {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
+        const TableScriptsByPath scripts{
+            {u"dbscripts/mysql.sql"_s, kMySql + ";\nCREATE NONSENSE;\n"},
+            {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
         QVERIFY_ERROR(createMissingTables(input, scripts), u"NONSENSE"_s);
         for (const PlannedDatabase &database : plannedDatabases(input.plan))
             QCOMPARE(tablesOf(database.name), QString());
@@ -198,8 +199,9 @@ private slots:
         ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
         m_postgres.use(input.plan, u"das"_s);
         QVERIFY_OK(createMissingDatabases(input));
-        TableScripts scripts{{u"dbscripts/postgresql.sql"_s, kPostgres + "CREATE NONSENSE;\n"},
-                             {u"dbscripts/metrics/postgresql.sql"_s, kMetrics}};
+        TableScriptsByPath scripts{
+            {u"dbscripts/postgresql.sql"_s, kPostgres + "CREATE NONSENSE;\n"},
+            {u"dbscripts/metrics/postgresql.sql"_s, kMetrics}};
         const QString count =
             u"SELECT count(*) FROM pg_class WHERE relname IN ('reg_path', 'reg_path_pk_seq')"_s;
         QVERIFY_ERROR(createMissingTables(input, scripts), u"NONSENSE"_s);

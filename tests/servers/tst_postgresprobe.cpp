@@ -324,7 +324,7 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const int, version);
         PostgresServer server;
-        server.versionNumber = version;
+        server.serverVersionNum = version;
         const ProbeInput old{m_plan, profileById(product), m_secrets};
         QTEST(checkServerSettings(old, server).status, "status");
     }
@@ -495,7 +495,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 1500);
         QVERIFY_OK(reply);
         QVERIFY(reply->sessionResults.first().error.isEmpty() &&
-                reply->sessionResults.first().results.isEmpty());
+                reply->sessionResults.first().rowsPerStatement.isEmpty());
     }
 
     /// No server of Microsoft's was at hand: only that one that fails ends in time.

@@ -103,21 +103,23 @@ QString abbreviatedList(const QStringList &names)
     return joinNamesUpTo(names, 5);
 }
 
-CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &serverDatabases)
+CheckResult checkDatabasesExist(const ProbeInput &input,
+                                const DatabasesFoundOnServer &serverDatabases)
 {
     QStringList existingDatabases;
     QStringList missingDatabaseNames;
-    QString letterCaseHint;
-    for (const PlannedDatabase &planned : plannedDatabases(input.plan)) {
-        (serverDatabases.names.contains(planned.name) ? existingDatabases : missingDatabaseNames)
-            .append(planned.name);
-        const qsizetype caseInsensitiveMatchIndex =
-            serverDatabases.names.indexOf(QRegularExpression(
-                QRegularExpression::anchoredPattern(QRegularExpression::escape(planned.name)),
-                QRegularExpression::CaseInsensitiveOption));
-        if (caseInsensitiveMatchIndex >= 0 && missingDatabaseNames.contains(planned.name))
-            letterCaseHint = Text::tr("The server has %1. Names are case-sensitive. ")
-                                 .arg(serverDatabases.names[caseInsensitiveMatchIndex]);
+    QString nameCaseMismatchHint;
+    for (const PlannedDatabase &plannedDatabase : plannedDatabases(input.plan)) {
+        (serverDatabases.names.contains(plannedDatabase.name) ? existingDatabases
+                                                              : missingDatabaseNames)
+            .append(plannedDatabase.name);
+        const qsizetype caseInsensitiveMatchIndex = serverDatabases.names.indexOf(
+            QRegularExpression(QRegularExpression::anchoredPattern(
+                                   QRegularExpression::escape(plannedDatabase.name)),
+                               QRegularExpression::CaseInsensitiveOption));
+        if (caseInsensitiveMatchIndex >= 0 && missingDatabaseNames.contains(plannedDatabase.name))
+            nameCaseMismatchHint = Text::tr("The server has %1. Names are case-sensitive. ")
+                                       .arg(serverDatabases.names[caseInsensitiveMatchIndex]);
     }
     QStringList uncreatableDatabases = missingDatabaseNames;
     uncreatableDatabases.removeIf([&serverDatabases](const QString &name) {
@@ -142,12 +144,12 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &
                      : Text::tr("%1 of %2 databases are missing, and %3 cannot create them: %4"))
                     .arg(localizedNumber(uncreatableDatabases.size()), databaseCountText,
                          serverDatabases.account, abbreviatedList(uncreatableDatabases)),
-                letterCaseHint + serverDatabases.fixHint, facts};
+                nameCaseMismatchHint + serverDatabases.fixHint, facts};
     return {uncreatableDatabases.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
             Text::tr("%1 of %2 databases are missing: %3")
                 .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
                      abbreviatedList(missingDatabaseNames)),
-            letterCaseHint +
+            nameCaseMismatchHint +
                 (uncreatableDatabases.isEmpty()
                      ? Text::tr("%1 can create them: das-setup databases PLAN --create")
                            .arg(serverDatabases.account)
@@ -158,54 +160,57 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)
 {
     const qsizetype nodeCount = input.plan.nodes.size();
-    const qsizetype requiredConnectionCount = nodeCount * limits.poolsPerNode * kConnectionsPerPool;
+    const qsizetype connectionsNeededOnServer =
+        nodeCount * limits.connectionPoolsPerNode * kConnectionsPerPool;
     const auto roundUpToNextHundred = [](qsizetype number) {
-        constexpr qsizetype kRoundingStep = 100;
-        return number / kRoundingStep * kRoundingStep + kRoundingStep;
+        constexpr qsizetype kHundred = 100;
+        return number / kHundred * kHundred + kHundred;
     };
     QJsonObject facts{{u"maxConnections"_s, limits.maxConnections},
-                      {u"needed"_s, requiredConnectionCount},
+                      {u"needed"_s, connectionsNeededOnServer},
                       {u"nodes"_s, nodeCount},
-                      {u"poolsPerNode"_s, limits.poolsPerNode},
+                      {u"poolsPerNode"_s, limits.connectionPoolsPerNode},
                       {u"maxActive"_s, kConnectionsPerPool},
                       {u"others"_s, limits.otherClientConnectionCount}};
-    const auto describePoolSizes = [nodeCount](int poolsPerNode) {
+    const auto describePoolSizes = [nodeCount](int connectionPoolsPerNode) {
         return Text::tr("%1 nodes with %2 pools of %3 each. ")
-            .arg(localizedNumber(nodeCount), localizedNumber(poolsPerNode),
+            .arg(localizedNumber(nodeCount), localizedNumber(connectionPoolsPerNode),
                  localizedNumber(kConnectionsPerPool));
     };
-    if (limits.maxConnections < requiredConnectionCount + limits.otherClientConnectionCount) {
+    if (limits.maxConnections < connectionsNeededOnServer + limits.otherClientConnectionCount) {
         const qsizetype recommendedMaxConnections =
-            roundUpToNextHundred(requiredConnectionCount + limits.otherClientConnectionCount);
+            roundUpToNextHundred(connectionsNeededOnServer + limits.otherClientConnectionCount);
         facts.insert(u"advised"_s, recommendedMaxConnections);
         return {ProbeStatus::Warned,
                 Text::tr(
                     "The server allows %1 connections. This cluster may open %2, and others use %3")
                     .arg(localizedNumber(limits.maxConnections),
-                         localizedNumber(requiredConnectionCount),
+                         localizedNumber(connectionsNeededOnServer),
                          localizedNumber(limits.otherClientConnectionCount)),
-                describePoolSizes(limits.poolsPerNode) +
+                describePoolSizes(limits.connectionPoolsPerNode) +
                     limits.fixHint.arg(recommendedMaxConnections),
                 facts};
     }
     for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
-        const qsizetype neededConnectionCount =
-            nodeCount * userOrDatabaseLimit.poolsPerNode * kConnectionsPerPool;
-        if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < neededConnectionCount)
+        const qsizetype connectionsCountedAgainstLimit =
+            nodeCount * userOrDatabaseLimit.connectionPoolsPerNode * kConnectionsPerPool;
+        if (userOrDatabaseLimit.limit > 0 &&
+            userOrDatabaseLimit.limit < connectionsCountedAgainstLimit)
             return {ProbeStatus::Warned,
                     Text::tr("%1 can use %2 connections, but this cluster may open %3")
                         .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
-                             localizedNumber(neededConnectionCount)),
-                    describePoolSizes(userOrDatabaseLimit.poolsPerNode) +
-                        userOrDatabaseLimit.fixHint(roundUpToNextHundred(neededConnectionCount)),
+                             localizedNumber(connectionsCountedAgainstLimit)),
+                    describePoolSizes(userOrDatabaseLimit.connectionPoolsPerNode) +
+                        userOrDatabaseLimit.fixHint(
+                            roundUpToNextHundred(connectionsCountedAgainstLimit)),
                     facts};
     }
-    return {
-        ProbeStatus::Passed,
-        Text::tr("The server allows %1 connections. This cluster may open %2")
-            .arg(localizedNumber(limits.maxConnections), localizedNumber(requiredConnectionCount)),
-        {},
-        facts};
+    return {ProbeStatus::Passed,
+            Text::tr("The server allows %1 connections. This cluster may open %2")
+                .arg(localizedNumber(limits.maxConnections),
+                     localizedNumber(connectionsNeededOnServer)),
+            {},
+            facts};
 }
 
 } // namespace das

@@ -23,7 +23,7 @@ struct SignInContext {
     /// The server as host:port, such as "192.0.2.53:3306".
     QString target;
     /// False if the sign-in was attempted with an empty password.
-    bool hasPassword = true;
+    bool wasPasswordGiven = true;
 };
 
 /// Translates `messageTemplate` and replaces %1 with the user, %2 with the server and %3 with the
@@ -34,14 +34,14 @@ QString formatFaultText(const char *messageTemplate, const QString &serverMessag
 template <typename Identifier>
 struct KnownDatabaseError {
     /// The error codes, SQL states or message fragments by which the error is recognised.
-    QList<Identifier> identifiers;
-    const char *summary;
-    const char *hint;
+    QList<Identifier> codesOrMessageFragments;
+    const char *summaryTemplate;
+    const char *hintTemplate;
 
     ProbeFault fault(const QString &serverMessage, const SignInContext &signInContext) const
     {
-        return {formatFaultText(summary, serverMessage, signInContext),
-                formatFaultText(hint, serverMessage, signInContext)};
+        return {formatFaultText(summaryTemplate, serverMessage, signInContext),
+                formatFaultText(hintTemplate, serverMessage, signInContext)};
     }
 };
 
@@ -53,14 +53,15 @@ tl::unexpected<Error> failWithFault(const ProbeFault &fault);
 /// Describes whether the JDBC driver encrypts the connection, as set by JDBC URL parameters such as
 /// useSSL.
 struct TlsMode {
-    enum class Use : quint8 {
-        Never,
-        IfOffered, ///< The default if no URL parameter concerns TLS.
-        Always,
+    enum class Policy : quint8 {
+        NeverEncrypt,
+        EncryptIfOffered, ///< Encrypts if the server supports TLS. Applies if the JDBC URL has no
+                          ///< TLS parameter.
+        AlwaysEncrypt,
     };
-    Use use = Use::IfOffered;
+    Policy policy = Policy::EncryptIfOffered;
     /// True if the JDBC URL explicitly turns TLS on or off, false if the driver's default applies.
-    bool isExplicit = false;
+    bool isSetInUrl = false;
     /// True if the driver verifies the server's certificate against Java's truststore.
     bool checksCertificate = false;
 };
@@ -83,7 +84,7 @@ QString localizedNumber(qsizetype value);
 QString abbreviatedList(const QStringList &names);
 
 /// The databases that a connection test found on a server.
-struct ServerDatabases {
+struct DatabasesFoundOnServer {
     /// The names of the databases that exist on the server.
     QStringList names;
     /// The number of tables, keyed by database name.
@@ -98,9 +99,10 @@ struct ServerDatabases {
     /// True if the server hides the databases on which the user has no privileges.
     bool hidesInaccessibleDatabases = false;
 };
-/// Checks that each database of the plan exists. Warns if the user may create all missing
-/// databases, and fails otherwise.
-CheckResult checkDatabasesExist(const ProbeInput &input, const ServerDatabases &serverDatabases);
+/// Checks that each database of the plan exists. Missing databases cause a warning if the user may
+/// create all of them, and a failure if not.
+CheckResult checkDatabasesExist(const ProbeInput &input,
+                                const DatabasesFoundOnServer &serverDatabases);
 
 /// The maximum number of simultaneous connections for one database user or one database.
 struct UserOrDatabaseConnectionLimit {
@@ -108,7 +110,7 @@ struct UserOrDatabaseConnectionLimit {
     /// The maximum number of connections. 0 means no limit.
     qsizetype limit = 0;
     /// The number of connection pools that each node opens for this user or database.
-    int poolsPerNode = 0;
+    int connectionPoolsPerNode = 0;
     /// Returns the hint that explains how to raise the limit to the given number.
     std::function<QString(qsizetype)> fixHint;
 };
@@ -117,8 +119,8 @@ struct ConnectionLimits {
     qsizetype maxConnections = 0;
     /// The number of connections that other clients currently hold.
     qsizetype otherClientConnectionCount = 0;
-    /// The number of connection pools per node.
-    int poolsPerNode = 0;
+    /// The number of connection pools that each node opens to this database server.
+    int connectionPoolsPerNode = 0;
     QList<UserOrDatabaseConnectionLimit> userAndDatabaseLimits = {};
     /// The hint that explains how to set max_connections, with %1 for the new value.
     QString fixHint;

@@ -18,7 +18,7 @@ using TableStatementsProvider = std::function<Result<QStringList>(bool useStrict
 /// The functions that test and set up one type of database server, such as MySQL. The plan passed
 /// to each function must contain only one database server.
 struct DatabaseClient {
-    /// The IDs of the checks that the connection test performs. Empty means all database checks.
+    /// The IDs of the checks that this server type supports. Left empty if it supports every check.
     QStringList checks = {};
     /// Runs the connection test and reports its checks to `run`.
     void (*test)(ProbeRun &run, const ProbeInput &input) = nullptr;

@@ -5,7 +5,7 @@
 
 namespace das {
 
-QList<ProbeInput> inputsByServer(const ProbeInput &input, FailoverHostSelection selection)
+QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection)
 {
     QList<ProbeInput> serverInputs;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
@@ -16,7 +16,7 @@ QList<ProbeInput> inputsByServer(const ProbeInput &input, FailoverHostSelection 
         serverInput.secrets = secrets;
         const QList<DatabaseHost> hosts = hostsOf(plan.connection());
         for (const DatabaseHost &host :
-             selection == FailoverHostSelection::All ? hosts : hosts.first(1)) {
+             selection == FailoverHostSelection::AllHosts ? hosts : hosts.first(1)) {
             serverInput.plan.connection().host = host.name;
             serverInput.plan.connection().port = host.port;
             serverInputs.append(serverInput);
@@ -25,7 +25,7 @@ QList<ProbeInput> inputsByServer(const ProbeInput &input, FailoverHostSelection 
     return serverInputs;
 }
 
-const ProductProfile &profileOrEmpty(const ProbeInput &input)
+const ProductProfile &productProfileOrDefault(const ProbeInput &input)
 {
     static const ProductProfile emptyProfile;
     return input.profile == nullptr ? emptyProfile : *input.profile;

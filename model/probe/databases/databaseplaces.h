@@ -5,18 +5,17 @@
 
 namespace das {
 
-/// A database connection can list several hosts for failover. This enum selects all of those hosts
-/// or only the first.
-enum class FailoverHostSelection : quint8 { All, First };
+/// Specifies which hosts to use if a database connection lists several hosts for failover.
+enum class FailoverHostSelection : quint8 { AllHosts, FirstHostOnly };
 
 /// Splits the test input into one copy per database host, so that each host can be handled
 /// separately. Omits servers of unsupported types.
-QList<ProbeInput> inputsByServer(const ProbeInput &input, FailoverHostSelection selection);
+QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection);
 
 /// Returns the product profile of `input`, or an empty profile if the product is unknown.
-const ProductProfile &profileOrEmpty(const ProbeInput &input);
+const ProductProfile &productProfileOrDefault(const ProbeInput &input);
 /// Returns the password of the main database user. `input` must contain a single database server,
-/// as inputsByServer() returns it.
+/// as splitInputByServer() returns it.
 QString mainDatabasePassword(const ProbeInput &input);
 /// Returns all passwords of `input`, so that they can be masked in messages.
 QStringList allPasswords(const ProbeInput &input);
@@ -35,7 +34,7 @@ struct PlannedDatasource {
     TableCreationMethod tables = TableCreationMethod::ServerScript;
 };
 /// Returns the datasources of the plan that are on one database server. `input` must contain only
-/// that server, as inputsByServer() returns it.
+/// that server, as splitInputByServer() returns it.
 QList<PlannedDatasource> plannedDatasources(const ProbeInput &input);
 
 } // namespace das

@@ -36,7 +36,8 @@ void testOracle(ProbeRun &run, const ProbeInput &input)
 QList<ProbeTask> databaseTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    for (const ProbeInput &serverInput : inputsByServer(input, FailoverHostSelection::All)) {
+    for (const ProbeInput &serverInput :
+         splitInputByServer(input, FailoverHostSelection::AllHosts)) {
         const DatabaseConnection &server = serverInput.plan.connection();
         if (server.host.isEmpty() || !isPort(server.port))
             continue;

@@ -9,8 +9,8 @@ namespace das {
 namespace {
 
 /// Returns a ProbeRun that provides a time budget and cancellation, but discards all reports.
-ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds timeBudget,
-                              const CancelCheck &isCancelled)
+ProbeRun createRunWithoutReports(const ProbeInput &input, std::chrono::milliseconds timeBudget,
+                                 const CancelCheck &isCancelled)
 {
     ProbeTask task;
     task.hosts = plannedHostAddresses(input.plan);
@@ -25,7 +25,7 @@ Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseco
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
         return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
-    ProbeRun run = createSilentProbeRun(input, timeBudget, isCancelled);
+    ProbeRun run = createRunWithoutReports(input, timeBudget, isCancelled);
     return databaseClientFor(*server.type).createDatabases(run, input, createdDatabases);
 }
 
@@ -35,12 +35,12 @@ constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes
 
 /// Returns the SQL statements from the selected table creation scripts, such as
 /// dbscripts/mysql.sql. Fails if a script is missing or invalid.
-Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts &scripts,
-                                    const QList<TableCreationMethod> &creationMethods,
+Result<QStringList> tableStatements(const ProbeInput &input, const TableScriptsByPath &scripts,
+                                    const QList<TableCreationMethod> &creationMethodsByDatabase,
                                     bool useStrictModeScript)
 {
     QStringList statements;
-    for (const TableCreationMethod creationMethod : creationMethods) {
+    for (const TableCreationMethod creationMethod : creationMethodsByDatabase) {
         const QString scriptPath = tableScript(*input.plan.connection().type, *input.profile,
                                                creationMethod, useStrictModeScript);
         if (!scripts.contains(scriptPath))
@@ -56,33 +56,34 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts 
     return statements;
 }
 
-Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scripts,
-                              const CancelCheck &isCancelled, QStringList &initializedDatabases)
+Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
+                              const CancelCheck &isCancelled, QStringList &databasesWithNewTables)
 {
     // Several datasources can share a database, so only one datasource per database is kept.
     // Datasources whose tables are not created by an SQL script are skipped.
     QList<PlannedDatasource> datasources;
-    QHash<QString, QList<TableCreationMethod>> creationMethods;
+    QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
         if (!tableMaker(datasource.tables).isEmpty())
             continue;
-        if (!creationMethods.contains(datasource.database))
+        if (!creationMethodsByDatabase.contains(datasource.database))
             datasources.append(datasource);
-        if (!creationMethods[datasource.database].contains(datasource.tables))
-            creationMethods[datasource.database].append(datasource.tables);
+        if (!creationMethodsByDatabase[datasource.database].contains(datasource.tables))
+            creationMethodsByDatabase[datasource.database].append(datasource.tables);
     }
     const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
-        ProbeRun run = createSilentProbeRun(input, kTableCreationTimeout, isCancelled);
+        ProbeRun run = createRunWithoutReports(input, kTableCreationTimeout, isCancelled);
         const Result<bool> didCreateTables =
             client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
-                return tableStatements(input, scripts, creationMethods.value(datasource.database),
+                return tableStatements(input, scripts,
+                                       creationMethodsByDatabase.value(datasource.database),
                                        useStrictModeScript);
             });
         if (!didCreateTables)
             return fail(datasource.database + u": "_s + didCreateTables.error().text());
         if (*didCreateTables)
-            initializedDatabases.append(datasource.database);
+            databasesWithNewTables.append(datasource.database);
     }
     return {};
 }
@@ -99,7 +100,8 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            const CancelCheck &isCancelled)
 {
     QStringList createdDatabases;
-    for (const ProbeInput &server : inputsByServer(input, FailoverHostSelection::First)) {
+    for (const ProbeInput &server :
+         splitInputByServer(input, FailoverHostSelection::FirstHostOnly)) {
         if (!canCreateDatabases(*server.plan.connection().type))
             continue;
         const Result<> result =
@@ -116,19 +118,20 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
     return createdDatabases;
 }
 
-Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,
+Result<QStringList> createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                                         const CancelCheck &isCancelled)
 {
-    QStringList initializedDatabases;
-    for (const ProbeInput &server : inputsByServer(input, FailoverHostSelection::First)) {
+    QStringList databasesWithNewTables;
+    for (const ProbeInput &server :
+         splitInputByServer(input, FailoverHostSelection::FirstHostOnly)) {
         if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)
             continue;
         const Result<> result =
-            createTablesOnServer(server, scripts, isCancelled, initializedDatabases);
+            createTablesOnServer(server, scripts, isCancelled, databasesWithNewTables);
         if (!result)
             return tl::unexpected(result.error());
     }
-    return initializedDatabases;
+    return databasesWithNewTables;
 }
 
 } // namespace das

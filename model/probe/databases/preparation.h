@@ -12,7 +12,7 @@ namespace das {
 
 /// The contents of the product pack's SQL scripts that create tables, keyed by a relative path such
 /// as "dbscripts/mysql.sql".
-using TableScripts = QHash<QString, QByteArray>;
+using TableScriptsByPath = QHash<QString, QByteArray>;
 
 /// Returns whether DAS Setup can create databases on this type of server. On other servers, an
 /// administrator must create them.
@@ -27,12 +27,12 @@ createMissingDatabases(const ProbeInput &input,
                        std::chrono::milliseconds timeBudget = kDefaultProbeTimeout,
                        const CancelCheck &isCancelled = {});
 
-/// Runs the table scripts of the product pack in each planned database that has no tables, and
-/// returns the names of those databases.
+/// Runs the table scripts of the product pack in each planned database that has no tables. Returns
+/// the names of the databases in which tables were created.
 ///
 /// Skips server types whose tables an administrator must create. Fails if a database or script is
 /// missing, a statement fails or the call is cancelled. The tables of a failed script are removed.
-Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,
+Result<QStringList> createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                                         const CancelCheck &isCancelled = {});
 
 } // namespace das

@@ -38,7 +38,7 @@ public final class DasSetupJdbc {
                     continue;
                 }
             } catch (IOException e) {
-                // A read error also means that the parent process has ended.
+                // A read error is treated like the end of the input: the parent process is gone.
             }
             Runtime.getRuntime().halt(1);
         });

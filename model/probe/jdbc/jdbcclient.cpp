@@ -25,18 +25,18 @@ QString findJavaExecutable()
                                         : javaHomeExecutable;
 }
 
-/// Returns the datasources to test, one for each combination of URL and user. Although each node
-/// has its own registry database, only the first node's database is tested.
+/// Returns the datasources to test, one for each combination of URL and user. Of the local
+/// registries, only that of the first node is included.
 QList<PlannedDatasource> datasourcesToOpen(const ProbeInput &input,
                                            const QStringList &databasesToSkip)
 {
     QList<PlannedDatasource> datasources;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
         const bool isDuplicate = std::ranges::any_of(
-            datasources, [&datasource](const PlannedDatasource &selectedDatasource) {
-                return selectedDatasource.purpose == datasource.purpose ||
-                       (selectedDatasource.url == datasource.url &&
-                        selectedDatasource.user == datasource.user);
+            datasources, [&datasource](const PlannedDatasource &earlierDatasource) {
+                return earlierDatasource.purpose == datasource.purpose ||
+                       (earlierDatasource.url == datasource.url &&
+                        earlierDatasource.user == datasource.user);
             });
         if (!isDuplicate && !databasesToSkip.contains(datasource.database))
             datasources.append(datasource);
@@ -48,9 +48,8 @@ QByteArray encodeJdbcHelperInput(const DatabaseConnection &server,
                                  const QList<PlannedDatasource> &datasources)
 {
     QStringList inputLines{server.driverClass, server.type->validationQuery};
-    for (const PlannedDatasource &selectedDatasource : datasources)
-        inputLines +=
-            {selectedDatasource.url, selectedDatasource.user, selectedDatasource.password};
+    for (const PlannedDatasource &earlierDatasource : datasources)
+        inputLines += {earlierDatasource.url, earlierDatasource.user, earlierDatasource.password};
     QByteArray input;
     for (const QString &value : inputLines + QStringList(QString()))
         input += value.toUtf8().toBase64() + '\n';
@@ -58,7 +57,7 @@ QByteArray encodeJdbcHelperInput(const DatabaseConnection &server,
 }
 
 CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
-                              const PlannedDatasource &selectedDatasource,
+                              const PlannedDatasource &earlierDatasource,
                               const QStringList &responseFields)
 {
     if (responseFields.value(1) == "UnsupportedClassVersionError"_L1)
@@ -67,10 +66,10 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
                 Text::tr("Choose a driver for the Java version of the nodes")};
     return {ProbeStatus::Failed,
             Text::tr("%1 cannot connect to %2 as %3: %4")
-                .arg(jar, selectedDatasource.database, selectedDatasource.user,
+                .arg(jar, earlierDatasource.database, earlierDatasource.user,
                      run.redacted(responseFields.value(2))),
             Text::tr("The servers will use the same driver, URL and user: %1")
-                .arg(run.redacted(selectedDatasource.url))};
+                .arg(run.redacted(earlierDatasource.url))};
 }
 
 } // namespace
@@ -78,10 +77,10 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
 std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeInput &input,
                                               const QStringList &databasesToSkip, int relayPort)
 {
-    // If the plan assigns an IP address to the database host, the JDBC driver gets that address,
-    // because the host name may not resolve on this computer.
-    ProbeInput inputWithAddress = input;
-    DatabaseConnection &server = inputWithAddress.plan.connection();
+    // The database host name may not resolve on this computer. If the plan lists an IP address for
+    // that name, the JDBC driver connects to the address instead.
+    ProbeInput inputWithReachableHost = input;
+    DatabaseConnection &server = inputWithReachableHost.plan.connection();
     server.host = run.task().hosts.value(server.host, server.host);
     if (relayPort != 0) {
         server.host = u"127.0.0.1"_s;
@@ -91,14 +90,14 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
     const QFileInfo helperClassFile(helperPath(u"DasSetupJdbc.class"_s));
     const QFileInfo jar(server.driverJar);
     const QList<PlannedDatasource> datasources =
-        datasourcesToOpen(inputWithAddress, databasesToSkip);
+        datasourcesToOpen(inputWithReachableHost, databasesToSkip);
     if (javaPath.isEmpty() || !helperClassFile.isFile() || !jar.isFile() || datasources.isEmpty())
         return std::nullopt;
     QList<QStringList> responseRows;
-    const Result<> programResult = runHelperProgram(
+    const Result<> javaHelperResult = runHelperProgram(
         run,
         {javaPath,
-         {u"-Djava.net.preferIPv4Stack=true"_s, // The product's start scripts set this too.
+         {u"-Djava.net.preferIPv4Stack=true"_s, // Connect as the product's start scripts do.
           u"-Xshare:auto"_s, u"-XX:TieredStopAtLevel=1"_s, u"-Xmx128m"_s, u"-cp"_s,
           jar.absoluteFilePath() + QDir::listSeparator() + helperClassFile.absolutePath(),
           helperClassFile.baseName()},
@@ -106,8 +105,8 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
         [&responseRows](const QByteArray &line) {
             responseRows.append(QString::fromUtf8(line).split(u'\t'));
         });
-    if (!programResult)
-        return CheckResult{ProbeStatus::Warned, programResult.error().text()};
+    if (!javaHelperResult)
+        return CheckResult{ProbeStatus::Warned, javaHelperResult.error().text()};
     for (qsizetype i = 0; i < responseRows.size(); ++i) {
         if (responseRows[i].first() != "ok"_L1)
             return jdbcFailureResult(run, jar.fileName(),

@@ -46,26 +46,26 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
     if (!handshake)
         return failWithFault(handshake.error());
     if (!handshake->greeting.offersTls &&
-        mySqlTlsMode(input.plan.connection().urlOptions).use == TlsMode::Use::Always)
+        mySqlTlsMode(input.plan.connection().urlOptions).policy == TlsMode::Policy::AlwaysEncrypt)
         return fail(
             Text::tr("The URL parameters require encryption, which the server does not support"));
     MySqlSession session(run);
     if (!session.open(mySqlCredentials(input, *handshake)))
-        return failWithFault(describeMySqlFailure(session, input, run));
+        return failWithFault(lastMySqlSessionFault(session, input, run));
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return failWithFault(describeMySqlFailure(session, input, run));
+        return failWithFault(lastMySqlSessionFault(session, input, run));
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         if (!server->findSchemaName(database.name).isEmpty())
             continue;
         const QString name = quotedIdentifier(*input.plan.connection().type, database.name);
-        const QString characterSet =
-            characterSetOf(profileOrEmpty(input), database.tables, server->supportsLongKeys());
+        const QString characterSet = characterSetOf(productProfileOrDefault(input), database.tables,
+                                                    server->supportsLongKeys());
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
             createdDatabases.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)
-            return failWithFault(describeMySqlFailure(session, input, run));
+            return failWithFault(lastMySqlSessionFault(session, input, run));
     }
     return {};
 }
@@ -74,18 +74,18 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
                                const PlannedDatasource &datasource,
                                const TableStatementsProvider &statements)
 {
-    ProbeInput datasourceInput = input;
-    datasourceInput.plan.connection().user = datasource.user;
-    datasourceInput.secrets.insert(kDatabasePasswordName, datasource.password);
-    const auto handshake = performMySqlHandshake(run, datasourceInput.plan.connection());
+    ProbeInput inputWithDatasourceUser = input;
+    inputWithDatasourceUser.plan.connection().user = datasource.user;
+    inputWithDatasourceUser.secrets.insert(kDatabasePasswordName, datasource.password);
+    const auto handshake = performMySqlHandshake(run, inputWithDatasourceUser.plan.connection());
     if (!handshake)
         return failWithFault(handshake.error());
     MySqlSession session(run);
     const QString name =
-        quotedIdentifier(*datasourceInput.plan.connection().type, datasource.database);
-    if (!session.open(mySqlCredentials(datasourceInput, *handshake)) ||
+        quotedIdentifier(*inputWithDatasourceUser.plan.connection().type, datasource.database);
+    if (!session.open(mySqlCredentials(inputWithDatasourceUser, *handshake)) ||
         !session.query(u"USE "_s + name))
-        return failWithFault(describeMySqlFailure(session, datasourceInput, run));
+        return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
     // A MySQL lock keeps two DAS Setup processes from creating the same tables at once. Without the
     // lock, one process would fail, and its cleanup would drop the tables that the other had
     // created.
@@ -95,7 +95,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     const QString tableCount = firstCell(session.query(
         u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"_s));
     if (tableCount.isEmpty())
-        return failWithFault(describeMySqlFailure(session, datasourceInput, run));
+        return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
     if (tableCount != "0"_L1)
         return false;
     // NO_ZERO_DATE is turned off for this session, because dbscripts/mysql.sql uses zero dates as
@@ -114,7 +114,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     for (const QString &statement : *scriptStatements) {
         if (session.query(statement))
             continue;
-        Error error = failWithFault(describeMySqlFailure(session, datasourceInput, run)).value();
+        Error error =
+            failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run)).value();
         if (!dropCreatedTables(session, *scriptStatements))
             error.message +=
                 u". "_s +

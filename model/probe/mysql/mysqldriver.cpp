@@ -25,8 +25,8 @@ CheckResult checkMariaDbDriver(const JarInfo &jar, const QString &urlOptions)
     return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
 }
 
-/// Checks that the plan names a JDBC driver class that matches the driver jar. The result has no
-/// message if the check passes.
+/// Checks that the plan names a JDBC driver class that matches the driver jar. Returns a result
+/// with an empty summary if the class matches.
 CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
 {
     if (driverClass.isEmpty())
@@ -47,7 +47,7 @@ CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
 /// version works. Old drivers are incompatible with MySQL 8 and with servers that need TLS 1.2.
 QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &server)
 {
-    const QVersionNumber serverVersion = server.version.reportedVersion();
+    const QVersionNumber serverVersion = server.version.versionSeenByDriver();
     const bool urlEnablesTls12 =
         urlOption(input.plan.connection().urlOptions, u"enabledTLSProtocols"_s)
             .contains("TLSv1.2"_L1);
@@ -58,9 +58,9 @@ QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &
         return {};
     if (urlEnablesTls12)
         return {5, 1, 46};
-    const bool isMySql56WithTls12 =
+    const bool isLateMySql56Release =
         serverVersion >= QVersionNumber(5, 6, 46) && serverVersion < QVersionNumber(5, 7);
-    return isMySql56WithTls12 || serverVersion >= QVersionNumber(5, 7, 28)
+    return isLateMySql56Release || serverVersion >= QVersionNumber(5, 7, 28)
                ? QVersionNumber(5, 1, 49)
                : QVersionNumber(8, 0);
 }

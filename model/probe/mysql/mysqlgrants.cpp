@@ -60,7 +60,8 @@ void forEachTopLevelChar(QStringView text, CharVisitor visit)
     }
 }
 
-/// Parses a privilege list such as "SELECT, INSERT (`a`, `b`)". Omits column privileges.
+/// Returns the privilege names in a comma-separated list, without column privileges. For example,
+/// "SELECT, INSERT (`a`, `b`)" yields only "SELECT".
 QStringList parsePrivileges(QStringView text)
 {
     QStringList privileges;
@@ -84,13 +85,13 @@ QStringList parsePrivileges(QStringView text)
 /// Returns the index of the keyword " ON " in a GRANT statement, or -1 if there is none.
 qsizetype indexOfOnKeyword(QStringView line)
 {
-    qsizetype keywordIndex = -1;
+    qsizetype onKeywordIndex = -1;
     forEachTopLevelChar(line, [&](qsizetype i) {
         if (line.sliced(i).startsWith(" ON "_L1, Qt::CaseInsensitive))
-            keywordIndex = i;
-        return keywordIndex < 0;
+            onKeywordIndex = i;
+        return onKeywordIndex < 0;
     });
-    return keywordIndex;
+    return onKeywordIndex;
 }
 
 std::optional<MySqlGrant> parseGrant(const QString &text)

@@ -24,7 +24,7 @@ struct MySqlGrant {
 
 /// The server settings that decide how database names in grants are matched.
 struct GrantMatchRules {
-    /// True if the server variable lower_case_table_names is not 0.
+    /// True if database names are case-insensitive (lower_case_table_names is not 0).
     bool ignoreCase = false;
     /// True if MySQL 8 has partial_revokes on, which makes _ and % ordinary characters.
     bool areWildcardsDisabled = false;

@@ -27,12 +27,12 @@ quint16 readUInt16(const QByteArray &bytes, qsizetype offset)
 /// Parses a MySQL error packet: the error code, an optional SQL state, and the message.
 MySqlGreeting parseErrorPacket(const QByteArray &body)
 {
-    constexpr qsizetype kSqlStateSize = 6;
+    constexpr qsizetype kSqlStateWithMarkerBytes = 6;
     MySqlGreeting greeting;
-    greeting.refusalCode = readUInt16(body, 1);
+    greeting.serverErrorCode = readUInt16(body, 1);
     QByteArray reason = body.mid(3);
     if (reason.startsWith('#'))
-        reason = reason.mid(kSqlStateSize);
+        reason = reason.mid(kSqlStateWithMarkerBytes);
     greeting.refusalReason = QString::fromUtf8(reason);
     return greeting;
 }
@@ -44,7 +44,7 @@ bool MySqlVersion::isMySqlAtLeast(int minMajor, int minMinor) const
     return !isMariaDb && std::pair(major, minor) >= std::pair(minMajor, minMinor);
 }
 
-QVersionNumber MySqlVersion::reportedVersion() const
+QVersionNumber MySqlVersion::versionSeenByDriver() const
 {
     return hasMariaDbVersionPrefix ? QVersionNumber(5, 5, 5) : QVersionNumber(major, minor, patch);
 }
@@ -85,33 +85,33 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
     // - capabilities (2), character set (1), status (2), more capabilities (2)
     // - challenge length (1), reserved (10), challenge part 2, authentication plugin name
     // Before MySQL 4.1, the packet ends after the first capabilities field.
-    constexpr qsizetype kBytesBeforeCapabilities = 4 + 8 + 1;
-    constexpr qsizetype kCapabilitiesToChallengeBytes = 2 + 1 + 2 + 2 + 1 + 10;
+    constexpr qsizetype kCapabilitiesOffsetAfterVersion = 4 + 8 + 1;
+    constexpr qsizetype kChallengeOffsetFromCapabilities = 2 + 1 + 2 + 2 + 1 + 10;
     const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
     if (body.size() >= 3 && body.front() == kErrorPacketMarker)
         return parseErrorPacket(body);
     const qsizetype versionEndOffset = body.indexOf('\0');
     if (!body.startsWith(kProtocolVersion10) || versionEndOffset < 2)
         return tl::unexpected(notMySqlError);
-    const qsizetype capabilitiesOffset = versionEndOffset + 1 + kBytesBeforeCapabilities;
+    const qsizetype capabilitiesOffset = versionEndOffset + 1 + kCapabilitiesOffsetAfterVersion;
     if (body.size() < capabilitiesOffset + 2)
         return tl::unexpected(notMySqlError);
     MySqlGreeting greeting;
     greeting.versionText = QString::fromUtf8(body.mid(1, versionEndOffset - 1));
     greeting.version = mySqlVersion(greeting.versionText);
     greeting.offersTls = (readUInt16(body, capabilitiesOffset) & kTlsCapabilityFlag) != 0;
-    const qsizetype challengeOffset = capabilitiesOffset + kCapabilitiesToChallengeBytes;
+    const qsizetype challengeOffset = capabilitiesOffset + kChallengeOffsetFromCapabilities;
     if (body.size() < challengeOffset)
         return greeting;
     const quint32 upperCapabilityFlags = quint32(readUInt16(body, capabilitiesOffset + 5)) << 16;
     if ((upperCapabilityFlags & kPluginAuthCapabilityFlag) == 0)
         return greeting;
-    constexpr qsizetype kChallengeFirstPartSize = 8;
-    constexpr qsizetype kMinChallengeSecondPartSize = 13;
-    const qsizetype challengeSecondPartSize =
-        std::max(kMinChallengeSecondPartSize,
-                 qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kChallengeFirstPartSize);
-    const QByteArray authPluginField = body.mid(challengeOffset + challengeSecondPartSize);
+    constexpr qsizetype kChallengeHeadBytes = 8;
+    constexpr qsizetype kMinChallengeTailBytes = 13;
+    const qsizetype challengeTailBytes =
+        std::max(kMinChallengeTailBytes,
+                 qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kChallengeHeadBytes);
+    const QByteArray authPluginField = body.mid(challengeOffset + challengeTailBytes);
     greeting.authPlugin = QString::fromUtf8(authPluginField.first(
         std::max<qsizetype>(0, authPluginField.indexOf('\0') < 0 ? authPluginField.size()
                                                                  : authPluginField.indexOf('\0'))));

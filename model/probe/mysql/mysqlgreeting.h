@@ -25,15 +25,15 @@ struct MySqlVersion {
     /// Returns whether the server is MySQL (not MariaDB) of at least the given version.
     bool isMySqlAtLeast(int minMajor, int minMinor) const;
     /// Returns the version that a JDBC driver sees. MariaDB 10 presents itself as version 5.5.5.
-    QVersionNumber reportedVersion() const;
+    QVersionNumber versionSeenByDriver() const;
     /// Returns the product and version for display, such as "MySQL 8.0.36" or "MariaDB 10.11.6".
     QString text() const;
 };
 /// Parses a version text such as "8.0.36" or "5.5.5-10.11.6-MariaDB". Missing numbers are 0.
 MySqlVersion mySqlVersion(QStringView text);
 
-/// The first packet that a MySQL server sends: either its handshake or a "connection refused"
-/// error.
+/// The first packet that a MySQL server sends: either its handshake or an error such as "Too many
+/// connections".
 struct MySqlGreeting {
     MySqlVersion version;
     /// The version text exactly as the server sent it.
@@ -42,7 +42,7 @@ struct MySqlGreeting {
     /// The server's default authentication plugin, such as "caching_sha2_password". May be empty.
     QString authPlugin;
     /// The MySQL error code (such as 1040) if the server refused the connection, otherwise 0.
-    unsigned refusalCode = 0;
+    unsigned serverErrorCode = 0;
     /// The server's error message if the server refused the connection.
     QString refusalReason;
 };

@@ -26,7 +26,7 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
 {
     const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
     const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
-    if (tlsMode.use == TlsMode::Use::Always) {
+    if (tlsMode.policy == TlsMode::Policy::AlwaysEncrypt) {
         run.failAndSkipRemaining(
             kTlsCheckId,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
@@ -34,7 +34,7 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
             Text::tr("Requires the encryption"), facts);
         return false;
     }
-    if (tlsMode.isExplicit && tlsMode.use == TlsMode::Use::IfOffered)
+    if (tlsMode.isSetInUrl && tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
         run.report(kTlsCheckId, ProbeStatus::Warned,
                    Text::tr("The connection is not encrypted: the server does not support it"),
                    hint, facts);
@@ -56,8 +56,8 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
     if (driverUsesTls && isClientLibraryError(session.errorCode()))
         return run.report(kTlsCheckId, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
-    // Falls back to the plain text "TLS", because the client library discards the TLS version when
-    // the server denies access.
+    // The client library discards the TLS version when the server denies access. The report then
+    // shows "TLS" without a version number.
     const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
     const QJsonObject facts{{u"offered"_s, true},
                             {u"used"_s, driverUsesTls},
@@ -66,7 +66,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
     if (!driverUsesTls)
         run.report(
             kTlsCheckId, ProbeStatus::Passed,
-            tlsMode.use == TlsMode::Use::Never
+            tlsMode.policy == TlsMode::Policy::NeverEncrypt
                 ? Text::tr("The URL parameters turn off encryption, which the server supports")
                 : Text::tr(
                       "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
@@ -91,7 +91,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
 {
     const MySqlCredentials credentials = mySqlCredentials(input, handshake);
     const unsigned code = session.errorCode();
-    ProbeFault fault = describeMySqlFailure(session, input, run);
+    ProbeFault fault = lastMySqlSessionFault(session, input, run);
     constexpr unsigned kTlsRequiredError = 3159;
     if ((code == 1045 || code == kTlsRequiredError) && handshake.greeting.offersTls &&
         !credentials.useTls && wouldSignInWithTls(run, credentials))
@@ -116,7 +116,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         return false;
     const bool isSignedIn = session.open(mySqlCredentials(input, handshake));
     if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.failAndSkipRemaining(kTlsCheckId, describeMySqlFailure(session, input, run),
+        run.failAndSkipRemaining(kTlsCheckId, lastMySqlSessionFault(session, input, run),
                                  Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
@@ -154,7 +154,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.failAndSkipRemaining(kSignInCheckId, describeMySqlFailure(session, input, run),
+        return run.failAndSkipRemaining(kSignInCheckId, lastMySqlSessionFault(session, input, run),
                                         Text::tr("Requires the sign-in"),
                                         {{u"errorCode"_s, int(session.errorCode())}});
     run.report(kSignInCheckId, ProbeStatus::Passed,

@@ -45,10 +45,10 @@ bool readUserAndServerTime(MySqlSession &session, const ProbeRun &run, MySqlServ
 /// unchanged if the plugin cannot be queried.
 void readAuthPlugin(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
 {
-    static const QRegularExpression pluginPattern(u"IDENTIFIED (?:WITH|VIA) '?(\\w+)"_s);
+    static const QRegularExpression authPluginPattern(u"IDENTIFIED (?:WITH|VIA) '?(\\w+)"_s);
     const auto rows = session.query(u"SHOW CREATE USER CURRENT_USER()"_s);
     const QString statement = rows ? firstColumn(*rows).value(0) : QString();
-    if (const auto match = pluginPattern.match(statement); match.hasMatch())
+    if (const auto match = authPluginPattern.match(statement); match.hasMatch())
         server.authPlugin = run.redacted(match.captured(1));
 }
 
@@ -70,9 +70,9 @@ bool readCharacterSets(MySqlSession &session, MySqlServer &server)
         u"SELECT CHARACTER_SET_NAME, MAXLEN FROM information_schema.CHARACTER_SETS"_s);
     if (!rows)
         return false;
-    const QMap<QString, QString> maxBytesByCharset = toNameValueMap(*rows);
-    for (auto it = maxBytesByCharset.cbegin(); it != maxBytesByCharset.cend(); ++it)
-        server.bytesPerCharacter.insert(it.key(), it->toInt());
+    const QMap<QString, QString> characterSizeByCharset = toNameValueMap(*rows);
+    for (auto it = characterSizeByCharset.cbegin(); it != characterSizeByCharset.cend(); ++it)
+        server.characterBytesByCharset.insert(it.key(), it->toInt());
     return true;
 }
 
@@ -120,9 +120,9 @@ bool readGrants(MySqlSession &session, MySqlServer &server)
         const auto roleRows = session.query(u"SELECT CURRENT_ROLE()"_s);
         if (!roleRows)
             return false;
-        const QString roleNames = firstColumn(*roleRows).value(0);
-        if (!roleNames.isEmpty() && roleNames != "NONE"_L1)
-            statement += u" FOR CURRENT_USER() USING "_s + roleNames;
+        const QString commaSeparatedRoles = firstColumn(*roleRows).value(0);
+        if (!commaSeparatedRoles.isEmpty() && commaSeparatedRoles != "NONE"_L1)
+            statement += u" FOR CURRENT_USER() USING "_s + commaSeparatedRoles;
     }
     const auto rows = session.query(statement);
     if (rows)

@@ -18,7 +18,8 @@ QString quotedAccount(const QString &account)
     return quote(account.section(u'@', 0, -2)) + u'@' + quote(account.section(u'@', -1));
 }
 
-/// Returns `database`.* for the ON clause of a GRANT statement, with _ and % escaped.
+/// Returns the target of a GRANT statement for all tables of a database, such as "`regdb`.*".
+/// Escapes _ and % if the server treats them as wildcards.
 QString quotedGrantTarget(const QString &database, const GrantMatchRules &matchRules)
 {
     QString escapedDatabaseName = database;
@@ -27,7 +28,7 @@ QString quotedGrantTarget(const QString &database, const GrantMatchRules &matchR
     return u'`' + escapedDatabaseName.replace(u'`', u"``"_s) + u"`.*"_s;
 }
 
-bool mayCreate(const MySqlServer &server, const QString &database)
+bool userMayCreateDatabase(const MySqlServer &server, const QString &database)
 {
     return missingPrivileges(server.grants, database, {u"CREATE"_s}, server.grantMatchRules())
         .isEmpty();
@@ -48,8 +49,8 @@ QString findCaseCollision(const QList<PlannedDatabase> &databasesInPlan)
     return {};
 }
 
-CheckResult caseCollisionResult(const MySqlServer &server, const QString &names,
-                                const QJsonObject &facts)
+CheckResult nameCollisionFailure(const MySqlServer &server, const QString &names,
+                                 const QJsonObject &facts)
 {
     return {ProbeStatus::Failed, Text::tr("%1 are the same database on this server").arg(names),
             Text::tr("Names are not case-sensitive there (lower_case_table_names is %1). Use "
@@ -60,7 +61,7 @@ CheckResult caseCollisionResult(const MySqlServer &server, const QString &names,
 
 } // namespace
 
-bool MySqlServer::isOn(const QString &variable) const
+bool MySqlServer::isVariableOn(const QString &variable) const
 {
     const QString value = variables.value(variable);
     return value.compare("ON"_L1, Qt::CaseInsensitive) == 0 || value == "1"_L1;
@@ -73,7 +74,7 @@ int MySqlServer::number(const QString &variable) const
 
 GrantMatchRules MySqlServer::grantMatchRules() const
 {
-    return {hasCaseInsensitiveNames(), isOn(u"partial_revokes"_s)};
+    return {hasCaseInsensitiveNames(), isVariableOn(u"partial_revokes"_s)};
 }
 
 QString MySqlServer::findSchemaName(const QString &name) const
@@ -92,21 +93,24 @@ bool MySqlServer::supportsLongKeys() const
     const QString defaultRowFormat = variables.value(u"innodb_default_row_format"_s).toLower();
     const bool rowFormatAllowsLongKeys =
         defaultRowFormat == "dynamic"_L1 || defaultRowFormat == "compressed"_L1;
-    return rowFormatAllowsLongKeys &&
-           (!variables.contains(u"innodb_large_prefix"_s) || isOn(u"innodb_large_prefix"_s));
+    return rowFormatAllowsLongKeys && (!variables.contains(u"innodb_large_prefix"_s) ||
+                                       isVariableOn(u"innodb_large_prefix"_s));
 }
 
 CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &server)
 {
     const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);
-    ServerDatabases serverDatabases{server.schemas.keys(), {}, server.account};
-    serverDatabases.mayCreate = [&server](const QString &name) { return mayCreate(server, name); };
+    DatabasesFoundOnServer serverDatabases{server.schemas.keys(), {}, server.account};
+    serverDatabases.mayCreate = [&server](const QString &name) {
+        return userMayCreateDatabase(server, name);
+    };
     serverDatabases.hidesInaccessibleDatabases = true;
     for (const PlannedDatabase &database : databasesInPlan) {
         if (const QString schema = server.findSchemaName(database.name); !schema.isEmpty()) {
             serverDatabases.names.append(database.name);
             serverDatabases.tableCounts.insert(database.name, server.tables.value(schema).size());
-        } else if (serverDatabases.fixHint.isEmpty() && !mayCreate(server, database.name)) {
+        } else if (serverDatabases.fixHint.isEmpty() &&
+                   !userMayCreateDatabase(server, database.name)) {
             serverDatabases.fixHint =
                 Text::tr("Ask an administrator to run the SQL of das-setup databases, "
                          "and then: GRANT ALL PRIVILEGES ON %1 TO %2")
@@ -115,11 +119,11 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
         }
     }
     const CheckResult existenceResult = checkDatabasesExist(input, serverDatabases);
-    const QString collidingNames =
+    const QString collidingNamesText =
         server.hasCaseInsensitiveNames() ? findCaseCollision(databasesInPlan) : QString();
-    return collidingNames.isEmpty()
+    return collidingNamesText.isEmpty()
                ? existenceResult
-               : caseCollisionResult(server, collidingNames, existenceResult.facts);
+               : nameCollisionFailure(server, collidingNamesText, existenceResult.facts);
 }
 
 CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
@@ -158,14 +162,14 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &se
     // One connection is subtracted, because Threads_connected includes the connection of this test.
     const qsizetype otherClientConnectionCount =
         std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
-    const int poolsPerNode = connectionPools(input.profile, input.plan);
+    const int connectionPoolsPerNode = connectionPools(input.profile, input.plan);
     const UserOrDatabaseConnectionLimit userLimit{
-        server.account, server.maxUserConnections, poolsPerNode, [](qsizetype limit) {
+        server.account, server.maxUserConnections, connectionPoolsPerNode, [](qsizetype limit) {
             return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(limit);
         }};
     return checkConnectionLimits(input, {server.number(u"max_connections"_s),
                                          otherClientConnectionCount,
-                                         poolsPerNode,
+                                         connectionPoolsPerNode,
                                          {userLimit},
                                          Text::tr("Set max_connections to %1 in my.cnf")});
 }

@@ -37,7 +37,7 @@ struct MySqlServer {
     /// The table names of the planned databases, keyed by database name.
     QMap<QString, QStringList> tables;
     /// The maximum size of one character in bytes, keyed by character set name.
-    QMap<QString, int> bytesPerCharacter;
+    QMap<QString, int> characterBytesByCharset;
     QList<MySqlGrant> grants;
     /// The number of seconds that the server's clock is ahead of this computer's. Negative if it is
     /// behind.
@@ -46,7 +46,7 @@ struct MySqlServer {
     int maxUserConnections = 0;
 
     /// Returns whether a server variable is ON or 1. Returns false for an unknown variable.
-    bool isOn(const QString &variable) const;
+    bool isVariableOn(const QString &variable) const;
     /// Returns the value of a numeric server variable, or 0 for an unknown variable.
     int number(const QString &variable) const;
     bool hasCaseInsensitiveNames() const { return number(u"lower_case_table_names"_s) != 0; }

@@ -16,7 +16,7 @@ namespace das {
 
 namespace {
 
-/// The size limit of a query result. No query of DAS Setup has a larger valid result.
+/// The size limit of a query result, which protects against a server that sends endless rows.
 constexpr qsizetype kMaxResultBytes = 8 * 1024 * 1024;
 constexpr unsigned long kMaxPacketLength = 1024 * 1024;
 /// The authentication plugins that never send a readable password over an unencrypted connection.
@@ -48,26 +48,26 @@ MySqlSession::~MySqlSession()
 {
     mysql_close(m_mysql);
     m_watchdog.reset();
-    if (m_watchdogSocket >= 0)
-        ::close(m_watchdogSocket);
+    if (m_duplicateSocketDescriptor >= 0)
+        ::close(m_duplicateSocketDescriptor);
 }
 
-int MySqlSession::waitForSocket(int events)
+int MySqlSession::waitForSocket(int awaitedSocketEvents)
 {
     const int socketDescriptor = int(mysql_get_socket(m_mysql));
-    const bool wantsRead = (events & MYSQL_WAIT_READ) != 0;
-    const bool wantsWrite = (events & MYSQL_WAIT_WRITE) != 0;
+    const bool wantsRead = (awaitedSocketEvents & MYSQL_WAIT_READ) != 0;
+    const bool wantsWrite = (awaitedSocketEvents & MYSQL_WAIT_WRITE) != 0;
     pollfd pollRequest{socketDescriptor,
                        short((wantsRead ? POLLIN : 0) | (wantsWrite ? POLLOUT : 0)), 0};
     if (m_run.waitUntil(
             [&pollRequest](int timeoutMs) { return ::poll(&pollRequest, 1, timeoutMs) > 0; }))
-        return events & ~MYSQL_WAIT_TIMEOUT;
-    interrupt(socketDescriptor);
+        return awaitedSocketEvents & ~MYSQL_WAIT_TIMEOUT;
+    interruptBlockedCall(socketDescriptor);
     return MYSQL_WAIT_TIMEOUT;
 }
 
 /// Shuts the socket down, which makes a pending call of the client library return at once.
-void MySqlSession::interrupt(int socketDescriptor)
+void MySqlSession::interruptBlockedCall(int socketDescriptor)
 {
     m_isTimeUp = true;
     ::shutdown(socketDescriptor, SHUT_RDWR);
@@ -75,7 +75,7 @@ void MySqlSession::interrupt(int socketDescriptor)
 
 /// Detects a TLS downgrade, because the client library does not reliably enforce TLS. Peeks at the
 /// server's handshake packet and returns true if the server has stopped offering TLS.
-bool MySqlSession::isTlsNoLongerOffered()
+bool MySqlSession::detectTlsDowngrade()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
     waitForSocket(MYSQL_WAIT_READ);
@@ -85,50 +85,51 @@ bool MySqlSession::isTlsNoLongerOffered()
     if (size <= 0)
         return false;
     const Result<MySqlGreeting> greeting = parseGreeting(bytes.first(size).mid(kPacketHeaderBytes));
-    return !greeting || (!greeting->offersTls && greeting->refusalCode == 0);
+    return !greeting || (!greeting->offersTls && greeting->serverErrorCode == 0);
 }
 
 bool MySqlSession::open(const MySqlCredentials &credentials)
 {
     const my_bool useTls = credentials.useTls ? 1 : 0;
-    const my_bool checksCertificate = 0;
+    const my_bool certificateVerificationOff = 0;
     if (credentials.useTls)
         mysql_options(m_mysql, MYSQL_OPT_SSL_ENFORCE, &useTls);
-    mysql_options(m_mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &checksCertificate);
+    mysql_options(m_mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &certificateVerificationOff);
     const QByteArray address = credentials.address.toUtf8();
     const QByteArray user = credentials.user.toUtf8();
     const QByteArray password = credentials.password.toUtf8();
-    MYSQL *openConnection = nullptr;
-    int events = mysql_real_connect_start(&openConnection, m_mysql, address.constData(),
-                                          user.constData(), password.constData(), nullptr,
-                                          unsigned(credentials.port), nullptr, 0);
+    MYSQL *establishedConnection = nullptr;
+    int awaitedSocketEvents = mysql_real_connect_start(
+        &establishedConnection, m_mysql, address.constData(), user.constData(),
+        password.constData(), nullptr, unsigned(credentials.port), nullptr, 0);
     // With TLS, even the non-blocking calls of the client library can block, so a watchdog must
     // enforce the time budget.
-    if (events != 0 && credentials.useTls) {
-        m_watchdogSocket = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
-        m_watchdog.emplace(m_run, [this] { interrupt(m_watchdogSocket); });
+    if (awaitedSocketEvents != 0 && credentials.useTls) {
+        m_duplicateSocketDescriptor = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
+        m_watchdog.emplace(m_run, [this] { interruptBlockedCall(m_duplicateSocketDescriptor); });
     }
-    bool isTlsCheckDone = !credentials.useTls;
-    while (events != 0) {
-        const int readyEvents = waitForSocket(events);
-        if (!isTlsCheckDone && mysql_get_server_info(m_mysql) == nullptr)
-            m_isTlsNoLongerOffered = isTlsNoLongerOffered();
-        isTlsCheckDone = true;
-        if (m_isTlsNoLongerOffered)
+    bool isDowngradeCheckDone = !credentials.useTls;
+    while (awaitedSocketEvents != 0) {
+        const int readyEvents = waitForSocket(awaitedSocketEvents);
+        if (!isDowngradeCheckDone && mysql_get_server_info(m_mysql) == nullptr)
+            m_isTlsDowngradeDetected = detectTlsDowngrade();
+        isDowngradeCheckDone = true;
+        if (m_isTlsDowngradeDetected)
             ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
-        events = mysql_real_connect_cont(&openConnection, m_mysql, readyEvents);
+        awaitedSocketEvents = mysql_real_connect_cont(&establishedConnection, m_mysql, readyEvents);
     }
-    return openConnection != nullptr;
+    return establishedConnection != nullptr;
 }
 
 std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
 {
     const QByteArray bytes = sql.toUtf8();
     int queryStatus = 0;
-    int events =
+    int awaitedSocketEvents =
         mysql_real_query_start(&queryStatus, m_mysql, bytes.constData(), ulong(bytes.size()));
-    while (events != 0)
-        events = mysql_real_query_cont(&queryStatus, m_mysql, waitForSocket(events));
+    while (awaitedSocketEvents != 0)
+        awaitedSocketEvents =
+            mysql_real_query_cont(&queryStatus, m_mysql, waitForSocket(awaitedSocketEvents));
     if (queryStatus != 0)
         return {};
     QList<QStringList> rows;
@@ -138,9 +139,10 @@ std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
     qsizetype size = 0;
     MYSQL_ROW row = nullptr;
     do {
-        events = mysql_fetch_row_start(&row, result);
-        while (events != 0)
-            events = mysql_fetch_row_cont(&row, result, waitForSocket(events));
+        awaitedSocketEvents = mysql_fetch_row_start(&row, result);
+        while (awaitedSocketEvents != 0)
+            awaitedSocketEvents =
+                mysql_fetch_row_cont(&row, result, waitForSocket(awaitedSocketEvents));
         QStringList cells;
         for (unsigned i = 0; row != nullptr && i < mysql_num_fields(result); ++i) {
             const auto length = qsizetype(mysql_fetch_lengths(result)[i]);
@@ -162,10 +164,10 @@ std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
 QString MySqlSession::quoteString(const QString &text) const
 {
     const QByteArray bytes = text.toUtf8();
-    QByteArray escaped(bytes.size() * 2 + 1, '\0');
-    escaped.truncate(qsizetype(
-        mysql_real_escape_string(m_mysql, escaped.data(), bytes.constData(), ulong(bytes.size()))));
-    return u'\'' + QString::fromUtf8(escaped) + u'\'';
+    QByteArray escapedText(bytes.size() * 2 + 1, '\0');
+    escapedText.truncate(qsizetype(mysql_real_escape_string(
+        m_mysql, escapedText.data(), bytes.constData(), ulong(bytes.size()))));
+    return u'\'' + QString::fromUtf8(escapedText) + u'\'';
 }
 
 bool MySqlSession::isTimeUp() const
@@ -175,12 +177,12 @@ bool MySqlSession::isTimeUp() const
 
 unsigned MySqlSession::errorCode() const
 {
-    return m_isTlsNoLongerOffered ? kTlsError : mysql_errno(m_mysql);
+    return m_isTlsDowngradeDetected ? kTlsError : mysql_errno(m_mysql);
 }
 
 QString MySqlSession::errorText() const
 {
-    if (m_isTlsNoLongerOffered)
+    if (m_isTlsDowngradeDetected)
         return Text::tr("the server no longer offers it");
     return m_run.redacted(QString::fromUtf8(mysql_error(m_mysql)));
 }

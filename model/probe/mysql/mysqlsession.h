@@ -57,18 +57,18 @@ public:
     QString tlsCipher() const;
 
 private:
-    int waitForSocket(int events);
-    void interrupt(int socketDescriptor);
-    bool isTlsNoLongerOffered();
+    int waitForSocket(int awaitedSocketEvents);
+    void interruptBlockedCall(int socketDescriptor);
+    bool detectTlsDowngrade();
 
     const ProbeRun &m_run;
     st_mysql *m_mysql = nullptr;
     std::atomic<bool> m_isTimeUp = false;
     /// True if the server offered TLS on an earlier connection, but not on this one.
-    bool m_isTlsNoLongerOffered = false;
-    /// A duplicate of the socket descriptor, used to interrupt a blocked call. A duplicate is
-    /// needed because the client library may close the original descriptor.
-    int m_watchdogSocket = -1;
+    bool m_isTlsDowngradeDetected = false;
+    /// The socket descriptor that the watchdog shuts down to interrupt a blocked call. It is a
+    /// copy, because the client library may close its own descriptor at any time.
+    int m_duplicateSocketDescriptor = -1;
     std::optional<Watchdog> m_watchdog;
 };
 

@@ -51,7 +51,7 @@ bool hasRegistryTables(const MySqlServer &server, const PlannedDatabase &databas
 {
     return hasAnyOfTables(server, database, {u"REG_PATH"_s});
 }
-bool hasUserTables(const MySqlServer &server, const PlannedDatabase &database)
+bool hasUserManagementTables(const MySqlServer &server, const PlannedDatabase &database)
 {
     return hasAnyOfTables(server, database, {u"UM_USER"_s, u"UM_SYSTEM_USER"_s});
 }
@@ -61,7 +61,7 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
 {
     switch (database.tables) {
     case TableCreationMethod::ServerScript:
-        return hasRegistryTables(server, database) && hasUserTables(server, database);
+        return hasRegistryTables(server, database) && hasUserManagementTables(server, database);
     case TableCreationMethod::MetricsScript:
         return hasAnyOfTables(server, database, {u"METRIC_GAUGE"_s});
     case TableCreationMethod::Product:
@@ -72,11 +72,11 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
     return false;
 }
 
-/// Returns whether events will be stored in MyISAM tables. Up to DAS 3.0.1 they always are, and in
-/// later versions only if the event store is an SQL database (facts: databases, kinds of table).
+/// Returns whether the product will create MyISAM tables. DAS 3.0.1 and older always do. Later
+/// versions do so if the event store is an SQL database (facts: databases, kinds of table).
 bool usesMyIsam(const ProbeInput &input)
 {
-    return !profileOrEmpty(input).traits.hasWriteOptimizedStore ||
+    return !productProfileOrDefault(input).traits.hasWriteOptimizedStore ||
            input.plan.eventStore.kind == EventStoreKind::Database;
 }
 
@@ -85,23 +85,23 @@ bool refusesZeroDates(const MySqlServer &server)
     return server.variables.value(u"sql_mode"_s).contains("NO_ZERO_DATE"_L1);
 }
 
-/// DAS 3.0.0 stores file paths in the table AN_FS_PATH. This is the length of that table's longest
-/// index key, in characters (facts: databases, character sets).
-constexpr int kPathIndexKeyLength = 256;
+/// The length in characters of the longest index key of AN_FS_PATH, the table in which DAS 3.0.0
+/// stores file paths (facts: databases, character sets).
+constexpr int kFilePathKeyCharacters = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
 bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 {
-    return profileOrEmpty(input).traits.hasAnalyticsFileSystem &&
+    return productProfileOrDefault(input).traits.hasAnalyticsFileSystem &&
            input.plan.eventStore.kind == EventStoreKind::Database &&
            database.name == input.plan.databases.eventStore.name;
 }
 
 /// Returns true if DAS will create very wide tables (ten VARCHAR(4000) columns) in the database.
 /// With a multi-byte character set, these tables exceed MySQL's row size limit of 65535 bytes.
-bool hasWideRowTables(const ProbeInput &input, const PlannedDatabase &database)
+bool willHaveVeryWideTables(const ProbeInput &input, const PlannedDatabase &database)
 {
-    return hasWideEventTables(profileOrEmpty(input)) &&
+    return hasWideEventTables(productProfileOrDefault(input)) &&
            database.tables == TableCreationMethod::Product;
 }
 
@@ -112,8 +112,8 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
 {
     const QString name = server.findSchemaName(database.name);
     const QString characterSet = server.schemas.value(name).characterSet;
-    const int bytesPerCharacter = server.bytesPerCharacter.value(characterSet, 1);
-    if (bytesPerCharacter <= 1 || hasTablesFromSqlScript(server, database))
+    const int characterBytesByCharset = server.characterBytesByCharset.value(characterSet, 1);
+    if (characterBytesByCharset <= 1 || hasTablesFromSqlScript(server, database))
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
@@ -123,10 +123,10 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                .arg(database.name, characterSet, errorCode),
                            hint};
     };
-    if (hasWideRowTables(input, database))
+    if (willHaveVeryWideTables(input, database))
         return makeSizeLimitError(u"1118"_s);
     if (storesAnalyticsFileSystem(input, database) &&
-        kPathIndexKeyLength * bytesPerCharacter > kMaxMyIsamKeyBytes)
+        kFilePathKeyCharacters * characterBytesByCharset > kMaxMyIsamKeyBytes)
         return makeSizeLimitError(u"1071"_s);
     // Spark scripts create tables whose keys span up to eight text columns. With a multi-byte
     // character set, MySQL rejects such keys as too long (error 1071).
@@ -136,13 +136,13 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return {};
     // With a multi-byte character set, the product's index keys exceed the 767-byte limit of older
     // servers. MySQL 5.5 with utf8 is an exception, because it shortens the keys automatically.
-    if (!server.supportsLongKeys() &&
-        (bytesPerCharacter > 3 || server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6)))
+    if (!server.supportsLongKeys() && (characterBytesByCharset > 3 || server.version.isMariaDb ||
+                                       server.version.isMySqlAtLeast(5, 6)))
         return makeSizeLimitError(server.variables.contains(u"innodb_large_prefix"_s) &&
-                                          !server.isOn(u"innodb_large_prefix"_s)
+                                          !server.isVariableOn(u"innodb_large_prefix"_s)
                                       ? u"1071"_s
                                       : u"1709"_s);
-    if (!profileOrEmpty(input).traits.hasStrictMySqlScript)
+    if (!productProfileOrDefault(input).traits.hasStrictMySqlScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
                                .arg(database.name, characterSet),
@@ -153,8 +153,8 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
 QList<CheckResult> findReplicationIssues(const ProbeInput &input, const MySqlServer &server)
 {
     const QString galeraProvider = server.variables.value(u"wsrep_provider"_s);
-    const bool isGalera =
-        server.isOn(u"wsrep_on"_s) && !galeraProvider.isEmpty() && galeraProvider != "none"_L1;
+    const bool isGalera = server.isVariableOn(u"wsrep_on"_s) && !galeraProvider.isEmpty() &&
+                          galeraProvider != "none"_L1;
     const bool isGroupReplication =
         !server.variables.value(u"group_replication_group_name"_s).isEmpty();
     QList<CheckResult> issues;
@@ -168,7 +168,8 @@ QList<CheckResult> findReplicationIssues(const ProbeInput &input, const MySqlSer
                  .arg(isGalera ? Text::tr("Galera cluster") : Text::tr("replication group")),
              Text::tr(
                  "Use a server with a simple replica, or the same cluster member for all nodes")});
-    if (server.isOn(u"sql_require_primary_key"_s) || server.isOn(u"innodb_force_primary_key"_s))
+    if (server.isVariableOn(u"sql_require_primary_key"_s) ||
+        server.isVariableOn(u"innodb_force_primary_key"_s))
         issues.append(
             {ProbeStatus::Warned,
              Text::tr("The server rejects tables without a primary key, which the scripts contain"),
@@ -202,8 +203,8 @@ bool canWriteWhenReadOnly(const MySqlServer &server)
 QList<CheckResult> findReadOnlyIssues(const MySqlServer &server)
 {
     const bool isReadOnlyEvenForAdmins =
-        server.isOn(u"super_read_only"_s) || server.isOn(u"innodb_read_only"_s);
-    if (!isReadOnlyEvenForAdmins && !server.isOn(u"read_only"_s))
+        server.isVariableOn(u"super_read_only"_s) || server.isVariableOn(u"innodb_read_only"_s);
+    if (!isReadOnlyEvenForAdmins && !server.isVariableOn(u"read_only"_s))
         return {};
     return {{isReadOnlyEvenForAdmins || !canWriteWhenReadOnly(server) ? ProbeStatus::Failed
                                                                       : ProbeStatus::Warned,
@@ -233,7 +234,7 @@ QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
                                              const PlannedDatabase &database)
 {
     if (database.tables != TableCreationMethod::ServerScript ||
-        !hasRegistryTables(server, database) || hasUserTables(server, database))
+        !hasRegistryTables(server, database) || hasUserManagementTables(server, database))
         return {};
     return {{ProbeStatus::Warned,
              Text::tr("%1 contains only some of its tables: a script or -Dsetup was interrupted")
@@ -262,10 +263,11 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 {
     const QString usersDatabase = server.findSchemaName(input.plan.databases.users.name);
     const QString characterSet = server.schemas.value(usersDatabase).characterSet;
-    if (usersDatabase.isEmpty() || profileOrEmpty(input).id.isEmpty())
+    if (usersDatabase.isEmpty() || productProfileOrDefault(input).id.isEmpty())
         return {};
     if (!characterSet.startsWith("utf8"_L1))
-        return profileOrEmpty(input).traits.hasStrictMySqlScript && server.supportsLongKeys()
+        return productProfileOrDefault(input).traits.hasStrictMySqlScript &&
+                       server.supportsLongKeys()
                    ? Text::tr("User names can contain only Latin letters. To change this before it "
                               "has tables: ALTER DATABASE %1 CHARACTER SET utf8")
                          .arg(quotedIdentifier(*input.plan.connection().type, usersDatabase))
@@ -308,22 +310,22 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
 
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server)
 {
-    const ProductProfile &profile = profileOrEmpty(input);
+    const ProductProfile &profile = productProfileOrDefault(input);
     const bool isStrictSqlMode = refusesZeroDates(server);
-    // MySQL 5.5 cannot run the strict-mode variant of the table creation script, because that
-    // script gives several columns of one table the current time as their default.
+    // The strict-mode script needs MySQL 5.6 or MariaDB, because MySQL 5.5 allows only one column
+    // per table to default to the current time.
     const bool usesStrictModeScript =
         isStrictSqlMode && (server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6));
     QList<CheckResult> issues = findReadOnlyIssues(server);
-    QJsonObject tables;
+    QJsonObject tableStatusByDatabase;
     QStringList scriptsToRun;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString script = tableScript(*input.plan.connection().type, profile, database.tables,
                                            usesStrictModeScript);
         const bool tablesExist = hasTablesFromSqlScript(server, database);
-        tables.insert(database.name, tablesExist        ? u"there"_s
-                                     : script.isEmpty() ? u"server"_s
-                                                        : script);
+        tableStatusByDatabase.insert(database.name, tablesExist        ? u"there"_s
+                                                    : script.isEmpty() ? u"server"_s
+                                                                       : script);
         if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
             scriptsToRun.append(script);
         issues += findIncompleteTableIssues(server, database);
@@ -340,7 +342,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
         {u"clockAheadSeconds"_s, server.clockAheadSeconds},
         {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
-        {u"tables"_s, tables}};
+        {u"tables"_s, tableStatusByDatabase}};
     return combineIssues(
         issues, Text::tr("The server settings are correct"),
         scriptsToRun.isEmpty()

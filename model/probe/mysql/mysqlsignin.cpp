@@ -131,8 +131,8 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
     const Result<MySqlGreeting> greeting = parseGreeting(body);
     if (!greeting)
         return wrongProtocolError(socket, mysql, header + body, run);
-    if (greeting->refusalCode != 0)
-        return tl::unexpected(mySqlFault(greeting->refusalCode,
+    if (greeting->serverErrorCode != 0)
+        return tl::unexpected(mySqlFault(greeting->serverErrorCode,
                                          run.redacted(greeting->refusalReason),
                                          {mysql.user, databaseHostAndPort(mysql)}));
     return MySqlHandshake{*greeting, socket.address()};
@@ -145,8 +145,8 @@ MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake 
             usesTls(mysql, handshake.greeting)};
 }
 
-ProbeFault describeMySqlFailure(const MySqlSession &session, const ProbeInput &input,
-                                const ProbeRun &run)
+ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &input,
+                                 const ProbeRun &run)
 {
     const DatabaseConnection &mysql = input.plan.connection();
     const SignInContext signInContext{mysql.user, databaseHostAndPort(mysql),
@@ -161,12 +161,13 @@ ProbeFault describeMySqlFailure(const MySqlSession &session, const ProbeInput &i
 ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
                       const SignInContext &signInContext)
 {
-    if (code == 1045 && !signInContext.hasPassword)
+    if (code == 1045 && !signInContext.wasPasswordGiven)
         return {formatFaultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
                                 serverMessage, signInContext),
                 Text::tr("Enter the password")};
-    const auto knownError = std::ranges::find_if(
-        knownMySqlErrors(), [code](const auto &row) { return row.identifiers.contains(code); });
+    const auto knownError = std::ranges::find_if(knownMySqlErrors(), [code](const auto &row) {
+        return row.codesOrMessageFragments.contains(code);
+    });
     if (knownError != knownMySqlErrors().cend())
         return knownError->fault(serverMessage, signInContext);
     return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,

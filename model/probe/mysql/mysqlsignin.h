@@ -23,8 +23,8 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
 MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake);
 
 /// Returns the user-facing description of the last failure of `session`.
-ProbeFault describeMySqlFailure(const MySqlSession &session, const ProbeInput &input,
-                                const ProbeRun &run);
+ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &input,
+                                 const ProbeRun &run);
 
 /// Returns the user-facing description of an error code of the server or the client library.
 /// Passwords in `serverMessage` must already be masked.

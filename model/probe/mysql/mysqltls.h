@@ -11,8 +11,8 @@ namespace das {
 /// Connector/J 5.1.
 TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5 = true);
 
-/// Returns whether the plan uses Connector/J 5.1 or older, judging by the driver's jar and class
-/// name. Returns true if the version is unknown.
+/// Returns whether the plan uses Connector/J 5.1 or older. The version is inferred from the
+/// driver's jar and class name. A driver of unknown version is assumed to be Connector/J 5.1.
 bool usesConnectorJ5(const DatabaseConnection &mysql);
 
 /// Returns whether the JDBC driver will use TLS with this server. By default, Connector/J 8 uses

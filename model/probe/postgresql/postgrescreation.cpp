@@ -11,8 +11,9 @@ namespace {
 
 /// Emulates CREATE DATABASE IF NOT EXISTS, which PostgreSQL lacks. The returned query yields a
 /// CREATE DATABASE statement if the database is missing, and no rows otherwise.
-QString createIfMissingQuery(const DatabaseConnection &server,
-                             const QList<PlannedDatasource> &datasources, const QString &database)
+QString missingDatabaseStatementQuery(const DatabaseConnection &server,
+                                      const QList<PlannedDatasource> &datasources,
+                                      const QString &database)
 {
     DatabaseConnection ownerConnection = server;
     // The URL parameters are cleared, because "currentSchema" would add an unwanted CREATE SCHEMA
@@ -42,8 +43,8 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
     return sessionResult;
 }
 
-/// Converts an SQL error in `sessionResult` to a failed Result. Otherwise returns the value as is.
-Result<SqlSessionResult> requireSuccess(const SqlSessionResult &sessionResult)
+/// Fails with the SQL error of `sessionResult` if it has one. Otherwise returns `sessionResult`.
+Result<SqlSessionResult> failOnSqlError(const SqlSessionResult &sessionResult)
 {
     return sessionResult.error.isEmpty() ? Result<SqlSessionResult>(sessionResult)
                                          : fail(sessionResult.error);
@@ -63,16 +64,17 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);
     SqlSession session{handshake->database, server.user, mainDatabasePassword(input), {}};
     for (const PlannedDatabase &database : databasesInPlan)
-        session.statements.append(createIfMissingQuery(server, datasources, database.name));
-    const Result<SqlSessionResult> creationStatements =
-        runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
-    if (!creationStatements)
-        return tl::unexpected(creationStatements.error());
+        session.statements.append(
+            missingDatabaseStatementQuery(server, datasources, database.name));
+    const Result<SqlSessionResult> statementQueryResult =
+        runPostgresSession(run, server, *handshake, session).and_then(failOnSqlError);
+    if (!statementQueryResult)
+        return tl::unexpected(statementQueryResult.error());
     QStringList databasesToCreate;
     session.statements.clear();
     for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
-        for (const QStringList &row : creationStatements->results[i]) {
-            // A database is listed once per schema, so duplicates are skipped.
+        for (const QStringList &row : statementQueryResult->rowsPerStatement[i]) {
+            // The plan lists a database once for each of its schemas, but it is created only once.
             if (databasesToCreate.contains(databasesInPlan[i].name))
                 continue;
             databasesToCreate.append(databasesInPlan[i].name);
@@ -83,12 +85,12 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
         return {};
     // The time limit is multiplied by the number of databases, because each CREATE DATABASE can be
     // slow on a busy server.
-    const ProbeRun runWithLongerTimeout = run.subRun(run.budget() * databasesToCreate.size());
+    const ProbeRun extendedTimeoutRun = run.subRun(run.budget() * databasesToCreate.size());
     const Result<SqlSessionResult> creationResult =
-        runPostgresSession(runWithLongerTimeout, server, *handshake, session);
+        runPostgresSession(extendedTimeoutRun, server, *handshake, session);
     if (!creationResult)
         return tl::unexpected(creationResult.error());
-    createdDatabases += databasesToCreate.first(creationResult->results.size());
+    createdDatabases += databasesToCreate.first(creationResult->rowsPerStatement.size());
     return creationResult->error.isEmpty() ? Result<>() : fail(creationResult->error);
 }
 
@@ -104,7 +106,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
     SqlSession session{
         datasource.database, datasource.user, datasource.password, {schemaInfoQuery(datasource)}};
     const Result<SqlSessionResult> sessionResult =
-        runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
+        runPostgresSession(run, server, *handshake, session).and_then(failOnSqlError);
     if (!sessionResult)
         return tl::unexpected(sessionResult.error());
     const std::optional<PostgresSchema> schema = parseSchemaInfo(*sessionResult);
@@ -121,7 +123,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
     session.statements =
         QStringList{u"BEGIN"_s, setSearchPathSql} + *scriptStatements + QStringList{u"COMMIT"_s};
     return runPostgresSession(run, server, *handshake, session)
-        .and_then(requireSuccess)
+        .and_then(failOnSqlError)
         .map([](const SqlSessionResult &) { return true; });
 }
 

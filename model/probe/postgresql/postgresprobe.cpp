@@ -17,10 +17,11 @@ constexpr qsizetype kMaxInspectedDatasources = 50;
 
 /// Reports whether the server responded and whether the connection is encrypted. If either check
 /// fails, skips the remaining checks and returns false.
-bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
-                     const PostgresHandshakeResult &handshake)
+bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
+                             const PostgresHandshakeResult &handshake)
 {
-    const PostgresHandshake &handshakeInfo = handshake ? *handshake : handshake.error().handshake;
+    const PostgresHandshake &possiblyPartialHandshake =
+        handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServerCheckId) {
         run.failAndSkipRemaining(kServerCheckId, handshake.error().fault,
                                  Text::tr("Requires the server"));
@@ -35,18 +36,18 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
-    const QJsonObject facts{{u"offered"_s, handshakeInfo.offersTls},
-                            {u"used"_s, !handshakeInfo.tlsVersion.isEmpty()},
-                            {u"version"_s, handshakeInfo.tlsVersion}};
-    if (tlsMode.use == TlsMode::Use::Never)
+    const QJsonObject facts{{u"offered"_s, possiblyPartialHandshake.offersTls},
+                            {u"used"_s, !possiblyPartialHandshake.tlsVersion.isEmpty()},
+                            {u"version"_s, possiblyPartialHandshake.tlsVersion}};
+    if (tlsMode.policy == TlsMode::Policy::NeverEncrypt)
         run.report(kTlsCheckId, ProbeStatus::Passed,
                    Text::tr("The URL parameters turn off encryption"), {}, facts);
-    else if (handshakeInfo.tlsVersion.isEmpty())
+    else if (possiblyPartialHandshake.tlsVersion.isEmpty())
         run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
                    {}, facts);
     else
         reportEncryptedConnection(
-            run, tlsMode, handshakeInfo.tlsVersion,
+            run, tlsMode, possiblyPartialHandshake.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
             facts);
@@ -63,28 +64,28 @@ struct SignInAttempts {
 };
 
 /// Performs a handshake for each database user to find out the required authentication method.
-/// Stores the methods in `combinedHandshake`. The main user's handshake is reused, not repeated.
+/// Stores the methods in `handshakeOfAllUsers`. The main user's handshake is reused, not repeated.
 SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
                                      const PostgresHandshakeResult &mainUserHandshake,
                                      const QList<PlannedDatasource> &datasources,
-                                     PostgresHandshake &combinedHandshake)
+                                     PostgresHandshake &handshakeOfAllUsers)
 {
     SignInAttempts signInAttempts;
-    QStringList seenUsers;
+    QStringList attemptedUsers;
     const auto addSignInAttempt = [&](const PostgresHandshakeResult &handshake, const QString &user,
                                       const QString &password) {
-        seenUsers.append(user);
+        attemptedUsers.append(user);
         if (!handshake)
             return signInAttempts.failures.append(handshake.error().fault);
         signInAttempts.sessions.append(
             {handshake->database, user, password, buildServerInfoQueries(datasources)});
-        combinedHandshake.authMethodByUser.insert(handshake->authMethodByUser);
+        handshakeOfAllUsers.authMethodByUser.insert(handshake->authMethodByUser);
         signInAttempts.needsScram = signInAttempts.needsScram ||
                                     handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
     addSignInAttempt(mainUserHandshake, input.plan.connection().user, mainDatabasePassword(input));
     for (const PlannedDatasource &datasource : datasources) {
-        if (!seenUsers.contains(datasource.user))
+        if (!attemptedUsers.contains(datasource.user))
             addSignInAttempt(performPostgresHandshake(run, input.plan.connection(), datasources,
                                                       datasource.user),
                              datasource.user, datasource.password);
@@ -92,7 +93,7 @@ SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
     return signInAttempts;
 }
 
-/// Signs in as each user and reports the sign-in check. Returns false if no user could sign in.
+/// Signs in as each user and reports the outcome to `run`. Returns false if no user could sign in.
 bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
             SignInAttempts &signInAttempts, PostgresServer &server)
 {
@@ -129,7 +130,7 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
                         PostgresServer &server)
 {
     QList<SqlSession> sessions;
-    QList<PostgresDatasource *> inspectedDatasources;
+    QList<PostgresDatasource *> datasourcesToInspect;
     for (PostgresDatasource &datasource : server.datasources) {
         if (sessions.size() == kMaxInspectedDatasources ||
             !server.databases.contains(datasource.database) ||
@@ -139,16 +140,16 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
                          datasource.user,
                          datasource.password,
                          {schemaInfoQuery(datasource)}});
-        inspectedDatasources.append(&datasource);
+        datasourcesToInspect.append(&datasource);
     }
     if (sessions.isEmpty())
         return;
     const auto reply = runPostgresSessions(run, input.plan.connection(), handshake, sessions);
-    for (qsizetype i = 0; i < inspectedDatasources.size(); ++i) {
+    for (qsizetype i = 0; i < datasourcesToInspect.size(); ++i) {
         const SqlSessionResult sessionResult =
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
-        inspectedDatasources[i]->inspectedSchema = parseSchemaInfo(sessionResult);
-        inspectedDatasources[i]->fault =
+        datasourcesToInspect[i]->inspectedSchema = parseSchemaInfo(sessionResult);
+        datasourcesToInspect[i]->fault =
             postgresSessionFault(run, input.plan.connection(), sessions[i], sessionResult)
                 .value_or(ProbeFault());
     }
@@ -163,7 +164,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         server.datasources.append({datasource});
     const PostgresHandshakeResult mainUserHandshake =
         performPostgresHandshake(run, connection, datasources, connection.user);
-    if (!reportHandshake(run, connection, mainUserHandshake))
+    if (!checkReachabilityAndTls(run, connection, mainUserHandshake))
         return;
     PostgresHandshake handshake =
         mainUserHandshake ? *mainUserHandshake : mainUserHandshake.error().handshake;
@@ -183,8 +184,8 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     if (signInAttempts.failures.isEmpty()) {
         CheckResult driverResult = checkJdbcDriver(input, signInAttempts.needsScram);
         if (driverResult.status != ProbeStatus::Failed) {
-            // Without TLS, the JDBC driver connects through a local proxy that blocks
-            // authentication downgrades, so that the password is not exposed.
+            // Without TLS, the JDBC driver connects through the relay, which keeps the server from
+            // obtaining the password by requesting a weaker authentication method.
             const std::unique_ptr<Relay> relay =
                 handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, connection.port)
                                                : nullptr;

@@ -23,7 +23,7 @@ QString postgresLiteralList(const QStringList &texts)
 }
 
 /// Returns the server's message from a libpq error text, without the prefix that libpq adds.
-QString extractServerMessage(const QString &error)
+QString stripLibpqErrorPrefix(const QString &error)
 {
     QString message = error;
     for (const QLatin1StringView prefix : {"FATAL: "_L1, "ERROR: "_L1}) {
@@ -55,9 +55,9 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
                                                const SqlSessionResult &sessionResult)
 {
     if (!sessionResult.error.isEmpty())
-        return postgresFault(run.redacted(extractServerMessage(sessionResult.error)),
+        return postgresFault(run.redacted(stripLibpqErrorPrefix(sessionResult.error)),
                              sessionResult.code, {session.user, databaseHostAndPort(server)});
-    if (sessionResult.results.size() == session.statements.size())
+    if (sessionResult.rowsPerStatement.size() == session.statements.size())
         return std::nullopt;
     if (run.isCancelled())
         return ProbeFault{Text::tr("Stopped")};
@@ -95,17 +95,17 @@ QStringList buildServerInfoQueries(const QList<PlannedDatasource> &datasources)
 void parseServerInfo(PostgresServer &server, const QString &user,
                      const SqlSessionResult &sessionResult)
 {
-    const QStringList settingsRow = sessionResult.results.value(0).value(0);
-    const QStringList roleRow = sessionResult.results.value(1).value(0);
+    const QStringList settingsRow = sessionResult.rowsPerStatement.value(0).value(0);
+    const QStringList roleRow = sessionResult.rowsPerStatement.value(1).value(0);
     server.version = settingsRow.value(0).section(u' ', 0, 0);
-    server.versionNumber = settingsRow.value(1).toInt();
+    server.serverVersionNum = settingsRow.value(1).toInt();
     server.isWritable = isSqlTrue(settingsRow.value(2));
     server.maxConnections = settingsRow.value(3).toInt();
     // One connection is subtracted, because the server's count includes the connection of this
     // test.
     server.otherClientConnectionCount = settingsRow.value(4).toInt() - 1;
     server.users.insert(user, {roleRow.value(0).toInt(), isSqlTrue(roleRow.value(1))});
-    for (const QStringList &row : sessionResult.results.value(2))
+    for (const QStringList &row : sessionResult.rowsPerStatement.value(2))
         server.databases.insert(row.value(0), {row.value(1), row.value(2), row.value(3).toInt()});
 }
 
@@ -131,9 +131,9 @@ QString schemaInfoQuery(const PlannedDatasource &datasource)
 
 std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &sessionResult)
 {
-    if (sessionResult.results.value(0).isEmpty())
+    if (sessionResult.rowsPerStatement.value(0).isEmpty())
         return std::nullopt;
-    const QStringList row = sessionResult.results[0].first();
+    const QStringList row = sessionResult.rowsPerStatement[0].first();
     return PostgresSchema{row.value(0), isSqlTrue(row.value(1)), isSqlTrue(row.value(2)),
                           row.value(3).toInt(), row.value(4).toInt()};
 }

@@ -8,7 +8,7 @@ namespace das {
 
 namespace {
 
-/// The limit for the data relayed in each direction. No valid session of DAS Setup needs more.
+/// The limit for the data relayed in each direction, which stops a server that sends endless data.
 constexpr qint64 kMaxRelayedBytes = qint64(256) * 1024 * 1024;
 /// The longest message that is accepted during the sign-in, in bytes.
 constexpr qsizetype kMaxRelayedPacketLength = 16 * 1024;
@@ -18,7 +18,7 @@ constexpr int kAuthScramCode = int(PostgresAuthMethod::Scram);
 
 bool isPasswordRequest(int authCode)
 {
-    return authCode == int(PostgresAuthMethod::ClearText) ||
+    return authCode == int(PostgresAuthMethod::ClearTextPassword) ||
            authCode == int(PostgresAuthMethod::Md5) || authCode == kAuthScramCode;
 }
 
@@ -48,9 +48,9 @@ void refuseClient(QTcpSocket *client)
 
 /// Forwards one client connection to the PostgreSQL server, and blocks the server's attempts to
 /// downgrade the authentication method.
-class AuthGuardedConnection : public QObject {
+class DowngradeBlockingConnection : public QObject {
 public:
-    AuthGuardedConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
+    DowngradeBlockingConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
         : QObject(client),
           m_clientSocket(client),
           m_handshake(std::move(handshake))
@@ -61,14 +61,14 @@ public:
                 [client] { client->disconnectFromHost(); });
         if (m_handshake.tlsVersion.isEmpty()) {
             connect(&m_serverSocket, &QSslSocket::connected, this,
-                    &AuthGuardedConnection::waitForStartupPacket);
+                    &DowngradeBlockingConnection::waitForStartupPacket);
         } else {
             connect(&m_serverSocket, &QSslSocket::connected, this,
                     [this] { m_serverSocket.write(postgresTlsRequest()); });
-            connect(&m_serverSocket, &QSslSocket::readyRead, this, &AuthGuardedConnection::startTls,
-                    Qt::SingleShotConnection);
+            connect(&m_serverSocket, &QSslSocket::readyRead, this,
+                    &DowngradeBlockingConnection::startTls, Qt::SingleShotConnection);
             connect(&m_serverSocket, &QSslSocket::encrypted, this,
-                    &AuthGuardedConnection::waitForStartupPacket);
+                    &DowngradeBlockingConnection::waitForStartupPacket);
         }
         m_serverSocket.connectToHost(m_handshake.address, quint16(port));
     }
@@ -87,7 +87,7 @@ private:
     void waitForStartupPacket()
     {
         connect(m_clientSocket, &QTcpSocket::readyRead, this,
-                &AuthGuardedConnection::startForwarding);
+                &DowngradeBlockingConnection::startForwarding);
         startForwarding();
     }
 
@@ -104,7 +104,7 @@ private:
         if (packet.size() < kStartupHeaderSize || packet.size() < readInt32(packet, 0))
             return;
         disconnect(m_clientSocket, &QTcpSocket::readyRead, this,
-                   &AuthGuardedConnection::startForwarding);
+                   &DowngradeBlockingConnection::startForwarding);
         const QList<QByteArray> fields = packet.sliced(kStartupHeaderSize).split('\0');
         const QString user = QString::fromUtf8(fields.value(fields.indexOf("user") + 1));
         forwardSocketData(m_clientSocket, &m_serverSocket, kMaxRelayedBytes);
@@ -134,11 +134,11 @@ QByteArray PostgresAuthDowngradeGuard::filter(const QByteArray &bytes)
     while (m_state == State::SigningIn && m_incompleteMessage.size() >= kPostgresHeaderSize) {
         const qsizetype length = 1 + qsizetype(readInt32(m_incompleteMessage, 1));
         if (length < kPostgresHeaderSize || length > kMaxRelayedPacketLength)
-            m_state = State::Refused;
+            m_state = State::DowngradeBlocked;
         else if (m_incompleteMessage.size() < length)
             return bytesToForward;
         else
-            bytesToForward += filterMessage(m_incompleteMessage.first(length));
+            bytesToForward += blockMessageIfDowngrade(m_incompleteMessage.first(length));
         m_incompleteMessage.remove(0, length);
     }
     if (m_state == State::SignedIn)
@@ -146,23 +146,23 @@ QByteArray PostgresAuthDowngradeGuard::filter(const QByteArray &bytes)
     return bytesToForward;
 }
 
-QByteArray PostgresAuthDowngradeGuard::filterMessage(const QByteArray &serverMessage)
+QByteArray PostgresAuthDowngradeGuard::blockMessageIfDowngrade(const QByteArray &serverMessage)
 {
     if (serverMessage.front() != 'R')
         return serverMessage;
     const int authCode = readInt32(serverMessage, kPostgresHeaderSize);
     if (authCode == kAuthOkCode)
         m_state = State::SignedIn;
-    // Refuses a weaker authentication method (a lower code) than the server requested earlier. If
-    // the server needed no password earlier, only the strongest method, SCRAM, is accepted.
+    // The server must not request a weaker method than in the first handshake; weaker methods have
+    // lower codes. If it requested no password then, it may now request only SCRAM, the strongest.
     if (isPasswordRequest(authCode) &&
         authCode < (isPasswordRequest(int(m_initialAuthMethod)) ? int(m_initialAuthMethod)
                                                                 : kAuthScramCode)) {
-        m_state = State::Refused;
+        m_state = State::DowngradeBlocked;
         return {};
     }
-    // Only SCRAM-SHA-256 without channel binding is offered. Channel binding needs TLS, and the
-    // client connects to this proxy without TLS.
+    // The server's list of SCRAM mechanisms is replaced by plain SCRAM-SHA-256. The variant with
+    // channel binding needs TLS, which the client does not use to connect to the relay.
     return authCode == kAuthScramCode
                ? postgresMessage('R', serverMessage.sliced(kPostgresHeaderSize, 4) +
                                           "SCRAM-SHA-256\0\0"_ba)
@@ -172,7 +172,7 @@ QByteArray PostgresAuthDowngradeGuard::filterMessage(const QByteArray &serverMes
 std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port)
 {
     return std::make_unique<Relay>([handshake, port](QTcpSocket *client) {
-        new AuthGuardedConnection(client, handshake, port);
+        new DowngradeBlockingConnection(client, handshake, port);
     });
 }
 

@@ -19,12 +19,12 @@ public:
     /// Returns the part of the server's `bytes` that may be forwarded to the client. Incomplete
     /// sign-in messages are buffered. Nothing is forwarded after a downgrade was detected.
     QByteArray filter(const QByteArray &bytes);
-    bool hasBlockedDowngrade() const { return m_state == State::Refused; }
+    bool hasBlockedDowngrade() const { return m_state == State::DowngradeBlocked; }
 
 private:
-    enum class State : quint8 { SigningIn, SignedIn, Refused };
+    enum class State : quint8 { SigningIn, SignedIn, DowngradeBlocked };
 
-    QByteArray filterMessage(const QByteArray &serverMessage);
+    QByteArray blockMessageIfDowngrade(const QByteArray &serverMessage);
 
     PostgresAuthMethod m_initialAuthMethod;
     State m_state = State::SigningIn;
@@ -32,8 +32,8 @@ private:
     QByteArray m_incompleteMessage;
 };
 
-/// Starts a local TCP proxy to a PostgreSQL server that blocks authentication downgrades. Clients
-/// connect to the proxy without TLS. The proxy uses TLS to the server if `handshake` used TLS.
+/// Starts a relay (a local TCP proxy) to a PostgreSQL server. The relay blocks authentication
+/// downgrades. Clients connect to it without TLS; it uses TLS to the server if `handshake` did.
 std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port);
 
 } // namespace das

@@ -28,29 +28,30 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
     if (!datasource.inspectedSchema)
         return datasource.fault;
     const PostgresSchema &schema = *datasource.inspectedSchema;
-    const QString hintPrefix =
+    const QString runAsOwnerText =
         Text::tr("As the owner of the database %1: ").arg(datasource.database);
     if (!schema.exists)
         return {Text::tr("%1 has no schema %2 for %3")
                     .arg(datasource.database, schema.name.isEmpty() ? u"public"_s : schema.name,
                          datasource.user),
-                hintPrefix + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
-                                 quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
-                                 quotedName(datasource.user))};
+                runAsOwnerText +
+                    u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
+                        quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
+                        quotedName(datasource.user))};
     const bool areTablesCreatedByScript = datasource.tables == TableCreationMethod::ServerScript ||
                                           datasource.tables == TableCreationMethod::MetricsScript;
     const bool mustCreateTables = schema.tableCount == 0 || !areTablesCreatedByScript;
     if (mustCreateTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
-                hintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
-                                                                   quotedName(datasource.user))};
+                runAsOwnerText + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(
+                                     quotedName(schema.name), quotedName(datasource.user))};
     if (schema.inaccessibleTableCount > 0)
         return {Text::tr("%1 cannot read and write %2 of the %3 tables in %4")
                     .arg(datasource.user, localizedNumber(schema.inaccessibleTableCount),
                          localizedNumber(schema.tableCount), datasource.database),
-                hintPrefix + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
-                             "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
-                                 quotedName(schema.name), quotedName(datasource.user))};
+                runAsOwnerText + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
+                                 "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
+                                     quotedName(schema.name), quotedName(datasource.user))};
     return {};
 }
 
@@ -67,7 +68,7 @@ bool supportsScram(const JarInfo &jar)
 CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &server)
 {
     const QString &user = input.plan.connection().user;
-    ServerDatabases serverDatabases{
+    DatabasesFoundOnServer serverDatabases{
         server.databases.keys(),
         {},
         user,
@@ -150,8 +151,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     for (const PostgresDatasource &datasource : server.datasources) {
         const bool tablesExist =
             datasource.inspectedSchema && datasource.inspectedSchema->tableCount > 0;
-        const QString script = tableScript(*input.plan.connection().type, profileOrEmpty(input),
-                                           datasource.tables, false);
+        const QString script =
+            tableScript(*input.plan.connection().type, productProfileOrDefault(input),
+                        datasource.tables, false);
         tables.insert(datasource.database, tablesExist        ? u"there"_s
                                            : script.isEmpty() ? u"server"_s
                                                               : script);
@@ -166,10 +168,10 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                 Text::tr("Enter the primary server, not a standby. Or add targetServerType=primary "
                          "to the JDBC URL"),
                 facts};
-    constexpr int kMinUpsertVersion = 90500;
-    const bool needsOnConflictClause =
+    constexpr int kFirstPostgresWithUpsert = 90500;
+    const bool productUsesUpsert =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    if (server.versionNumber < kMinUpsertVersion && needsOnConflictClause)
+    if (server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert)
         return {
             ProbeStatus::Warned,
             Text::tr(
@@ -189,26 +191,26 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
 {
     QMap<QString, int> poolCountByUser;
     QMap<QString, int> poolCountByDatabase;
-    QSet<QString> countedPurposes;
+    QSet<QString> countedDatasourcePurposes;
     for (const PostgresDatasource &datasource : server.datasources) {
-        // Each node has its own registry database (purpose "local") and connects to no other
-        // node's. These datasources therefore count as one connection pool per node.
-        if (countedPurposes.contains(datasource.purpose))
+        // Each node connects only to its own local registry, so all datasources with the purpose
+        // "local" together count as one connection pool per node.
+        if (countedDatasourcePurposes.contains(datasource.purpose))
             continue;
-        countedPurposes.insert(datasource.purpose);
+        countedDatasourcePurposes.insert(datasource.purpose);
         ++poolCountByUser[datasource.user];
         if (datasource.purpose != "local"_L1)
             ++poolCountByDatabase[datasource.database];
     }
     QList<UserOrDatabaseConnectionLimit> userAndDatabaseLimits;
     const auto addConnectionLimit = [&userAndDatabaseLimits](const QString &name, int limit,
-                                                             int poolsPerNode,
+                                                             int connectionPoolsPerNode,
                                                              const QString &sqlObjectType) {
         const QString statement =
             u"ALTER %1 %2 CONNECTION LIMIT "_s.arg(sqlObjectType, quotedName(name));
         if (limit >= 0)
             userAndDatabaseLimits.append(
-                {name, limit, poolsPerNode, [statement](qsizetype newLimit) {
+                {name, limit, connectionPoolsPerNode, [statement](qsizetype newLimit) {
                      return statement + QString::number(newLimit);
                  }});
     };

@@ -33,7 +33,7 @@ struct PostgresDatasource : PlannedDatasource {
 };
 
 struct PostgresDatabase {
-    QString owner;
+    QString ownerUserName;
     QString encoding;
     /// The maximum number of connections to the database. -1 means no limit.
     int connectionLimit = -1;
@@ -51,7 +51,7 @@ struct PostgresServer {
     /// The server version for display, such as "15.4".
     QString version;
     /// The value of server_version_num, such as 150004.
-    int versionNumber = 0;
+    int serverVersionNum = 0;
     bool isWritable = true;
     /// The value of max_connections minus the connections reserved for superusers.
     int maxConnections = 0;

@@ -124,7 +124,7 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
                                                const DatabaseConnection &server,
                                                const ProbeRun &run)
 {
-    if (postgresTlsMode(server.urlOptions).use == TlsMode::Use::Never)
+    if (postgresTlsMode(server.urlOptions).policy == TlsMode::Policy::NeverEncrypt)
         return {};
     const QByteArray response = socket.write(postgresTlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
@@ -132,7 +132,8 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
     if (response != "S" && response != "N")
         return notPostgresError(socket, server, response, run);
     handshake.offersTls = response == "S";
-    if (!handshake.offersTls && postgresTlsMode(server.urlOptions).use == TlsMode::Use::Always)
+    if (!handshake.offersTls &&
+        postgresTlsMode(server.urlOptions).policy == TlsMode::Policy::AlwaysEncrypt)
         return handshakeFailure(
             kTlsCheckId,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
@@ -147,8 +148,8 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
     return {};
 }
 
-PostgresHandshakeResult attemptPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
-                                                 const QString &user, const QString &database)
+PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const DatabaseConnection &server,
+                                                    const QString &user, const QString &database)
 {
     PostgresHandshake handshake;
     handshake.database = database;
@@ -207,7 +208,7 @@ Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response)
         return fail(u"a sign-in of no kind"_s);
     switch (const auto code = qFromBigEndian<quint32>(body.constData())) {
     case quint32(PostgresAuthMethod::NoPassword):
-    case quint32(PostgresAuthMethod::ClearText):
+    case quint32(PostgresAuthMethod::ClearTextPassword):
     case quint32(PostgresAuthMethod::Md5):
     case quint32(PostgresAuthMethod::Scram):
         return PostgresGreeting{PostgresAuthMethod(code), {}, {}};
@@ -221,14 +222,15 @@ TlsMode postgresTlsMode(const QString &urlOptions)
     const QString sslMode = urlOption(urlOptions, u"sslmode"_s).toLower();
     const bool isSslParameterTrue = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1;
     if (sslMode.isEmpty())
-        return {isSslParameterTrue ? TlsMode::Use::Always : TlsMode::Use::IfOffered,
+        return {isSslParameterTrue ? TlsMode::Policy::AlwaysEncrypt
+                                   : TlsMode::Policy::EncryptIfOffered,
                 isSslParameterTrue,
                 isSslParameterTrue &&
                     !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1)};
     const bool isTlsOptional = sslMode == "allow"_L1 || sslMode == "prefer"_L1;
-    return {sslMode == "disable"_L1 ? TlsMode::Use::Never
-            : isTlsOptional         ? TlsMode::Use::IfOffered
-                                    : TlsMode::Use::Always,
+    return {sslMode == "disable"_L1 ? TlsMode::Policy::NeverEncrypt
+            : isTlsOptional         ? TlsMode::Policy::EncryptIfOffered
+                                    : TlsMode::Policy::AlwaysEncrypt,
             true, sslMode.startsWith("verify"_L1)};
 }
 
@@ -237,11 +239,13 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
                                                  const QString &user)
 {
     const SignInContext signInContext{user, databaseHostAndPort(server)};
-    PostgresHandshakeResult handshake = attemptPostgresHandshake(run, server, user, u"postgres"_s);
-    const auto userDatasource = std::ranges::find(datasources, user, &PlannedDatasource::user);
+    PostgresHandshakeResult handshake =
+        performHandshakeForDatabase(run, server, user, u"postgres"_s);
+    const auto firstDatasourceOfUser =
+        std::ranges::find(datasources, user, &PlannedDatasource::user);
     if (handshake && handshake->greeting.sqlState == kNoHbaEntrySqlState &&
-        userDatasource != datasources.end())
-        handshake = attemptPostgresHandshake(run, server, user, userDatasource->database);
+        firstDatasourceOfUser != datasources.end())
+        handshake = performHandshakeForDatabase(run, server, user, firstDatasourceOfUser->database);
     if (!handshake)
         return handshake;
     const PostgresGreeting &greeting = handshake->greeting;
@@ -250,7 +254,8 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
             kSignInCheckId,
             postgresFault(run.redacted(greeting.refusalReason), greeting.sqlState, signInContext),
             *handshake});
-    if (greeting.authMethod == PostgresAuthMethod::ClearText && handshake->tlsVersion.isEmpty())
+    if (greeting.authMethod == PostgresAuthMethod::ClearTextPassword &&
+        handshake->tlsVersion.isEmpty())
         return tl::unexpected(
             PostgresFault{kSignInCheckId,
                           {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
@@ -265,9 +270,11 @@ ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
                          const SignInContext &signInContext)
 {
     const auto knownError = std::ranges::find_if(knownPostgresErrors(), [&](const auto &error) {
-        return std::ranges::any_of(error.identifiers, [&](QLatin1StringView identifier) {
-            return sqlState.isEmpty() ? serverMessage.contains(identifier) : sqlState == identifier;
-        });
+        return std::ranges::any_of(
+            error.codesOrMessageFragments, [&](QLatin1StringView codeOrFragment) {
+                return sqlState.isEmpty() ? serverMessage.contains(codeOrFragment)
+                                          : sqlState == codeOrFragment;
+            });
     });
     if (knownError != knownPostgresErrors().cend())
         return knownError->fault(serverMessage, signInContext);

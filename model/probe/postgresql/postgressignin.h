@@ -15,15 +15,15 @@ namespace das {
 /// The authentication method that a server requests. The values are the codes of the protocol.
 enum class PostgresAuthMethod : quint8 {
     NoPassword = 0,
-    ClearText = 3,
+    ClearTextPassword = 3,
     Md5 = 5,
     Scram = 10,
-    Other = 255
+    UnknownMethod = 255
 };
 
 /// The server's response to a startup packet: an authentication request or an error.
 struct PostgresGreeting {
-    PostgresAuthMethod authMethod = PostgresAuthMethod::Other;
+    PostgresAuthMethod authMethod = PostgresAuthMethod::UnknownMethod;
     /// The server's error message if it refused the connection, otherwise empty.
     QString refusalReason;
     /// The SQL state of the server's error, such as "28000".
@@ -50,7 +50,7 @@ struct PostgresHandshake {
     QString address;
     /// The database that was named in the startup packet.
     QString database;
-    /// True if the server accepted the request for TLS. False if TLS was not requested.
+    /// True if TLS was requested and the server agreed to use it.
     bool offersTls = false;
     /// The TLS version, such as "TLSv1.3". Empty if the connection is not encrypted.
     QString tlsVersion;
@@ -58,7 +58,8 @@ struct PostgresHandshake {
     QMap<QString, PostgresAuthMethod> authMethodByUser;
 };
 
-/// The error text that libpq receives when our local proxy blocks an authentication downgrade.
+/// The error text that libpq receives when the relay (see startPostgresRelay()) blocks an
+/// authentication downgrade.
 inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at first";
 
 /// A failed PostgreSQL handshake, with the information that was collected before the failure.

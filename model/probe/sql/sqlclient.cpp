@@ -29,7 +29,7 @@ QByteArray encodeSqlRequest(const SqlRequest &request)
 
 /// Returns environment variables that hide the user's own PostgreSQL settings, password files and
 /// certificates. The locale is set to C, because errors are recognised by their English text.
-QProcessEnvironment isolatedEnvironment()
+QProcessEnvironment environmentWithoutUserSettings()
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString &name : environment.keys()) {
@@ -58,7 +58,7 @@ void mergeOutputLineIntoReply(const QJsonObject &line, SqlReply &reply)
     QList<QStringList> rows;
     for (const auto &row : line[u"rows"_s].toArray())
         rows.append(QVariant(row.toArray().toVariantList()).toStringList());
-    sessionResult.results.append(rows);
+    sessionResult.rowsPerStatement.append(rows);
 }
 
 } // namespace
@@ -67,12 +67,15 @@ Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request)
 {
     SqlReply reply;
     reply.sessionResults.resize(request.sessions.size());
-    return runHelperProgram(
-               run,
-               {helperPath(u"das-sql"_s), {}, encodeSqlRequest(request), isolatedEnvironment()},
-               [&reply](const QByteArray &line) {
-                   mergeOutputLineIntoReply(QJsonDocument::fromJson(line).object(), reply);
-               })
+    return runHelperProgram(run,
+                            {helperPath(u"das-sql"_s),
+                             {},
+                             encodeSqlRequest(request),
+                             environmentWithoutUserSettings()},
+                            [&reply](const QByteArray &line) {
+                                mergeOutputLineIntoReply(QJsonDocument::fromJson(line).object(),
+                                                         reply);
+                            })
         .map([&reply] { return reply; });
 }
 

@@ -33,7 +33,7 @@ struct SqlRequest {
 /// session timed out or was cancelled.
 struct SqlSessionResult {
     /// The result rows of each statement that succeeded, in the order of the statements.
-    QList<QList<QStringList>> results;
+    QList<QList<QStringList>> rowsPerStatement;
     /// The error message of the sign-in or of the first failed statement. Empty if none failed.
     QString error;
     /// The server's error code or SQL state, if the driver provides it.

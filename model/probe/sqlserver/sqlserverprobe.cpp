@@ -43,7 +43,8 @@ QString odbcConnectionString(const QString &driver, const QString &address, int 
            u";PWD="_s + quoteWithBraces(datasource.password);
 }
 
-/// Runs `query` once in each datasource. Fails if the das-sql helper program fails.
+/// Connects to the database of each datasource and runs `query` there. Fails if the helper program
+/// das-sql fails.
 Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, int port,
                                   const QList<PlannedDatasource> &datasources, const QString &query)
 {
@@ -80,20 +81,21 @@ ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
                                 const PlannedDatasource &datasource,
                                 const SqlSessionResult &sessionResult)
 {
-    if (sessionResult.results.isEmpty())
+    if (sessionResult.rowsPerStatement.isEmpty())
         return odbcSessionFault(run, {datasource.user, target}, sessionResult);
-    if (sessionResult.results.first().value(0).value(0) == "1"_L1)
+    if (sessionResult.rowsPerStatement.first().value(0).value(0) == "1"_L1)
         return {};
     return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
             Text::tr("Add this user to db_owner there")};
 }
 
-/// Reports the database check and the privilege check. Returns the names of the missing databases.
+/// Checks that the databases exist and that their users may create tables, and reports both results
+/// to `run`. Returns the names of the missing databases.
 QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
                                          const QString &address,
                                          const QStringList &existingDatabaseNames)
 {
-    ServerDatabases serverDatabases;
+    DatabasesFoundOnServer serverDatabases;
     serverDatabases.names = existingDatabaseNames;
     serverDatabases.fixHint =
         Text::tr("Ask an administrator to run the SQL of das-setup databases");
@@ -109,9 +111,10 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     ProbeFault fault{reply ? QString() : reply.error().text(), {}};
     for (qsizetype i = 0; reply && i < datasources.size(); ++i) {
         const SqlSessionResult &sessionResult = reply->sessionResults[i];
-        if (!sessionResult.results.isEmpty())
+        if (!sessionResult.rowsPerStatement.isEmpty())
             serverDatabases.tableCounts.insert(
-                datasources[i].database, sessionResult.results.first().value(0).value(1).toInt());
+                datasources[i].database,
+                sessionResult.rowsPerStatement.first().value(0).value(1).toInt());
         if (fault.summary.isEmpty())
             fault = findCreateTableFault(run, databaseHostAndPort(input.plan.connection()),
                                          datasources[i], sessionResult);
@@ -126,8 +129,9 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     return databasesResult.facts[u"missing"_s].toVariant().toStringList();
 }
 
-/// Tests the server through ODBC and returns the names of the missing databases. Returns an empty
-/// list if ODBC is not installed, and std::nullopt if the sign-in failed.
+/// Tests the server through ODBC and returns the names of the databases found to be missing.
+/// Without ODBC, nothing is tested and the list is empty. Returns std::nullopt if the sign-in
+/// failed.
 std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                                         const QString &address)
 {
@@ -145,7 +149,7 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
         return QStringList();
     }
     const SqlSessionResult &sessionResult = reply->sessionResults.first();
-    if (sessionResult.results.isEmpty()) {
+    if (sessionResult.rowsPerStatement.isEmpty()) {
         const ProbeFault fault =
             odbcSessionFault(run, {server.user, databaseHostAndPort(server)}, sessionResult);
         run.report(kSignInCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
@@ -153,7 +157,7 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
     }
     run.report(kSignInCheckId, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
     QStringList existingDatabaseNames;
-    for (const QStringList &row : sessionResult.results.first())
+    for (const QStringList &row : sessionResult.rowsPerStatement.first())
         existingDatabaseNames.append(row.value(0));
     return reportDatabasesAndPrivileges(run, input, address, existingDatabaseNames);
 }
