@@ -72,7 +72,8 @@ This package contains the command line, which needs no display.")
 
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_NAME das-setup-wizard)
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # That package contains the helper programs.
-# libsecret is loaded only when the keyring is used. Without qt6-wayland, Qt shows the window through Xwayland.
+# These packages are only recommended, because the wizard runs without them. It loads libsecret only to use the keyring,
+# and without qt6-wayland it shows its window through Xwayland.
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_RECOMMENDS "libsecret-1-0, qt6-translations-l10n, qt6-wayland")
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${about}
 

@@ -12,16 +12,16 @@ style() {
     shellcheck -x packaging/*.sh packaging/clean/* tests/realcluster/*.sh
 }
 
-# Compares the results of the connection tests and rules with the behaviour of the products' own clients on real servers.
+# Checks on real servers that the connection tests and validation rules agree with the products' own clients.
 servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
-# Seven real servers are deployed, and then store and summarize events.
+# Deploys a cluster of seven real servers, and checks that it stores and summarizes events.
 cluster() { sh packaging/testcluster.sh seven; }
 
-# A pair of real servers is deployed and changed, and the deployments are undone.
+# Deploys two real servers, changes their configuration, and undoes the deployments.
 pair() { sh packaging/testcluster.sh pair; }
 
-# The remaining scenarios with real servers.
+# Runs the real-server scenarios that the steps "cluster" and "pair" do not cover.
 more_clusters() {
     for scenario in seven-one-folder imported-pair first-hour; do
         sh packaging/testcluster.sh "$scenario"
@@ -97,9 +97,9 @@ if [ $# -gt 0 ]; then
     exit
 fi
 run style
-# The seven servers need the whole machine, so nothing may run beside them.
+# The step "cluster" starts seven real servers, which need the whole machine, so it runs alone.
 run cluster
-# The next steps leave the processor partly idle, so the build for the sanitizers runs beside them.
+# The steps "packages", "pair" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
 build_with asan das_unit_tests >build/ahead.log 2>&1 &
 run packages pair slow
 wait $! || { cat build/ahead.log; exit 1; }

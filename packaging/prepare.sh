@@ -1,5 +1,5 @@
 #!/bin/sh
-# The other scripts in this folder source this file. It configures ccache and provides install_missing.
+# Configures ccache and defines install_missing. The other scripts in this folder source this file.
 
 # These settings let ccache reuse its results in every checkout of the same sources.
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds the packages of a release. It first runs the checks that take too long for CI, and it ends with an error if a
-# language has unfinished texts. The translations come last so that the checks can run while translators still work.
+# Builds the packages of a release and runs the checks that take too long for CI. Fails if a translation is unfinished.
+# The translations are checked last, so that unfinished texts do not block the other checks.
 # Usage: sh packaging/release.sh
 set -eu
 cd "$(dirname "$0")/.."

@@ -16,7 +16,8 @@ folder=$1
 shift
 export QT_QPA_PLATFORM=offscreen
 
-# save_screenshots SUBFOLDER PALETTE SCALE SIZE
+# save_screenshots SUBFOLDER PALETTE SCALE SIZE: saves a screenshot of every page in SUBFOLDER, using the given colour
+# palette, scale factor and window size.
 save_screenshots() {
     mkdir -p "$folder/$1"
     DAS_SETUP_PALETTE=$2 QT_SCALE_FACTOR=$3 DAS_SETUP_SIZE=$4 \

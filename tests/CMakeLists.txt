@@ -17,7 +17,7 @@ if(DAS_FUZZ)
     add_subdirectory(fuzz)
 endif()
 
-# These headers are precompiled once for all tests. The precompiled header must not use a definition that a test lacks.
+# These headers are precompiled once for all tests, so they must be compiled only with macros that every test defines.
 set(DAS_TEST_HEADERS
     <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QProcess>
     <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional>)
@@ -182,7 +182,7 @@ das_add_gui_test(wizard/tst_plansession LABELS gui)
 das_add_gui_test(wizard/tst_rememberedpasswords LABELS gui)
 das_add_gui_test(wizard/tst_packchoice LABELS gui threads)
 das_add_gui_test(wizard/tst_readcluster LABELS gui threads)
-# This test has no "threads" label, because the thread sanitizer of clang 14 does not support the way it runs programs.
+# tst_rollouttarget starts programs, which clang 14's thread sanitizer does not support, so it has no "threads" label.
 das_add_gui_test(wizard/tst_rollouttarget LABELS gui)
 das_add_gui_test(wizard/tst_screenreader LABELS gui)
 das_add_gui_test(wizard/tst_setupwizard LABELS gui)
@@ -335,7 +335,7 @@ target_link_libraries(tst_keyring PRIVATE Qt6::DBus)
 target_link_libraries(tst_keyringpasswords PRIVATE Qt6::DBus)
 target_compile_definitions(tst_screenreader PRIVATE DAS_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
 add_dependencies(tst_screenreader das-setup-wizard)
-# It must operate the window before its connection tests time out, so nothing else may run beside it.
+# tst_testall must operate the window before its connection tests time out, so it runs alone.
 set_tests_properties(tst_testall PROPERTIES RUN_SERIAL ON)
-# This test must run alone, because its hosts would otherwise discover the servers of other tests.
+# tst_remoteimport searches this computer for running servers. It runs alone, so that it finds none of another test.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)

@@ -6,7 +6,7 @@ type=application/vnd.das-setup.plan+json
 plan=$HOME/sample/sample.dasplan
 export DISPLAY=:1 XDG_CURRENT_DESKTOP=GNOME
 
-# expect_equal DESCRIPTION ACTUAL EXPECTED
+# expect_equal DESCRIPTION ACTUAL EXPECTED: exits with an error message if ACTUAL differs from EXPECTED.
 expect_equal() { [ "$2" = "$3" ] || { echo "$1 is '$2' instead of '$3'." >&2; exit 1; }; }
 
 expect_equal "The type of a plan" "$(xdg-mime query filetype "$plan")" "$type"

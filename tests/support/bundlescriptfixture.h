@@ -68,7 +68,7 @@ struct BundleScriptFixture {
             qFatal("cannot write %s", qPrintable(path));
     }
 
-    /// Deletes the bundle folder and generates its files again from the member `changes`.
+    /// Recreates the bundle folder with the scripts and files that install this fixture's changes.
     void unpack() const
     {
         QDir(bundle).removeRecursively();
@@ -77,8 +77,8 @@ struct BundleScriptFixture {
             createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
     }
 
-    /// Runs one of the bundle's scripts in `shell`. If `path` is not empty, it is used as the PATH
-    /// variable. `childProcessModifier` is called in the child process before the shell starts.
+    /// Runs one of the bundle's scripts in `shell`. A non-empty `searchPath` replaces PATH.
+    /// `childProcessModifier` is called in the child process before the shell starts.
     ScriptRun run(const QStringList &shell, const QString &script, const QStringList &options = {},
                   const QString &path = {},
                   const std::function<void()> &childProcessModifier = {}) const

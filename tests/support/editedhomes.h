@@ -104,7 +104,7 @@ struct Homes {
         }
     }
 
-    /// Computes the changes that the plan would make to the current files of `node`.
+    /// Computes the changes that the plan would make to the files of the node at index `node`.
     Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kInstalledPasswords) const
     {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);

@@ -156,8 +156,8 @@ bool isIdempotent(DocumentKind kind, const SourceText &edited, const EditOp &op)
     return secondPassEdits && secondPassEdits->isEmpty();
 }
 
-/// Returns whether the edited text yields the same XML elements and comments as `decoded`, which is
-/// the same text after encoding it to bytes and decoding it again.
+/// Returns whether `edited` and `decoded` have the same XML elements and comments. `decoded` is
+/// `edited` after it was converted to bytes and read again.
 bool isIndexConsistent(const SourceText &edited, const SourceText &decoded)
 {
     const Result<XmlIndex> updatedIndex = XmlIndex::build(edited);

@@ -16,7 +16,7 @@ struct CheckedEdit {
 /// Applies the edit operation `op` to a configuration file and checks these invariants:
 /// - No byte outside the edited ranges changes.
 /// - The new value can be read back, and all other values are unchanged.
-/// - Encoding and decoding the result yields the same text and the same XML structure.
+/// - Converting the result to bytes and reading it again yields the same text and XML structure.
 /// - Applying the operation a second time changes nothing.
 CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 

@@ -1,4 +1,4 @@
-// Tests load the English translation, because it provides the English plural forms.
+// Loads the English translation in the test programs. Without it, plurals would read "2 node(s)".
 #include "support/languages.h"
 
 #include <QCoreApplication>

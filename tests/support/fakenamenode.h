@@ -33,7 +33,7 @@ public:
         quint64 remainingBytes = 700;
         quint64 missingBlockCount = 0;
         bool hasDataFolder = true; ///< Whether "/_data", the folder of the DAS indexes, exists.
-        quint32 mode = 0777;       ///< The permissions of "/_data" and "/".
+        quint32 mode = 0777;       ///< The Unix permission bits of the folders "/_data" and "/".
     };
 
     explicit FakeNameNode(Setup setup);

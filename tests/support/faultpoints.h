@@ -18,9 +18,9 @@ enum class InjectedFault {
 void setFaultPoint(InjectedFault fault, int callNumber);
 /// Returns the number of file system calls since setFaultPoint().
 int fileSystemCallCount();
-/// Returns the number of rename() calls that were not safe against a power failure. A rename is
-/// unsafe if earlier writes had not been synced to disk. The final rename is unsafe until the file
-/// system is synced again.
+/// Returns the number of rename() calls that a power failure could corrupt or undo. This counts
+/// each rename that followed unsynced writes, plus one if the last rename is not yet synced to
+/// disk.
 int crashUnsafeRenameCount();
 
 } // namespace das::test

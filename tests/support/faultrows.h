@@ -13,8 +13,8 @@ struct ExpectedFaultTexts {
     QString timeoutText;         ///< The timeout as it appears in the error message.
 };
 
-/// Adds a Qt Test data row for each way in which a FaultServer can misbehave. The column "words"
-/// holds a substring that the connection test's error message must contain.
+/// Adds a Qt Test data row for each way in which a FaultServer can misbehave. Each row holds the
+/// fault (column "fault") and a substring of the expected error message (column "words").
 inline void addFaultRows(const ExpectedFaultTexts &expectedTexts)
 {
     QTest::addColumn<Fault>("fault");

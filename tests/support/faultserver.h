@@ -11,7 +11,7 @@ namespace das::test {
 /// The ways in which a FaultServer can misbehave.
 enum class Fault : quint8 {
     Refused,       ///< Nothing listens on the port.
-    Filtered,      ///< The kernel drops connection attempts because the backlog is full.
+    Filtered,      ///< Connection attempts get no response, as behind a firewall.
     Silent,        ///< The server accepts connections but sends nothing.
     Slow,          ///< The server sends one byte every 100 ms.
     ClosesAtOnce,  ///< The server closes each connection immediately.
@@ -23,8 +23,8 @@ enum class Fault : quint8 {
 /// A TCP server on a free port of 127.0.0.1 that misbehaves, for testing error handling.
 class FaultServer {
 public:
-    /// Creates a server that simulates `fault`. With Fault::None and Fault::Slow, the server
-    /// responds with `bytes`.
+    /// Creates a server that simulates `fault`. The server sends `normalResponse` at once for
+    /// Fault::None, and byte by byte for Fault::Slow.
     explicit FaultServer(Fault fault, QByteArray bytes = "slow ");
     ~FaultServer();
     FaultServer(const FaultServer &) = delete;

@@ -4,8 +4,8 @@
 
 namespace das::test {
 
-/// Returns the sample plan with installation folders as in WSO2's guide: /home/NODE/PRODUCT. Import
-/// tests need these paths, because importing a cluster derives the node names from them.
+/// Returns the sample plan with installation folders as in WSO2's guide: /home/NODE/PRODUCT. When a
+/// test imports these folders, each node gets its name from the NODE part of the path.
 inline ClusterPlan samplePlanWithGuidePaths(Pattern pattern, const QString &productId)
 {
     ClusterPlan plan = samplePlan(pattern, productId);

@@ -35,7 +35,8 @@ inline QByteArray znodeData(const QByteArray &content)
 /// The start time that the znodes report for HBase servers, in milliseconds since the epoch.
 inline constexpr quint64 kServerStartTimeMs = 1'450'000'000'000;
 
-/// Returns the contents of the znode /hbase/master or /hbase/meta-region-server.
+/// Returns znode contents that name an HBase server. The znodes /hbase/master and
+/// /hbase/meta-region-server both use this format.
 inline QByteArray masterZnodeData(const QByteArray &host, int port,
                                   quint64 startCode = kServerStartTimeMs)
 {

@@ -194,8 +194,8 @@ ClusterPlan hostilePlan(const HostileField &field, const QString &value, const Q
     field.set(plan, field.prefix + value + field.suffix);
     const auto createJar = [&folder](QString &jar) {
         jar = folder + u'/' + jar;
-        // Create the jar file only if its name contains no slash, so that a test value such as
-        // "../../x" cannot write outside `folder`.
+        // Create the file only if it is directly in `folder`, so that a test value such as
+        // "../../x" cannot write elsewhere.
         if (jar.count(u'/') == folder.count(u'/') + 1)
             static_cast<void>(writeFile(jar, "PK", kPublicFileMode));
     };

@@ -17,7 +17,8 @@ public:
 
     /// Starts the D-Bus daemon. Returns false if the daemon does not start.
     bool start();
-    /// Starts gnome-keyring. Returns false unless the default keyring reaches the requested state.
+    /// Starts gnome-keyring. Returns whether the default keyring is then unlocked or, if
+    /// `shouldUnlock` is false, locked.
     bool startKeyring(bool shouldUnlock = true);
     void stopKeyring();
 

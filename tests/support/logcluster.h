@@ -10,7 +10,7 @@
 
 namespace das::test {
 
-/// Returns the first line of a wso2carbon.log entry in the log4j format, with a line break.
+/// Formats one line of wso2carbon.log, including the final line break.
 QByteArray logLine(const QString &time, const QString &level, const QString &logger,
                    const QString &message);
 

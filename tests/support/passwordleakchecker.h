@@ -30,8 +30,8 @@ public:
 
     static const TestPasswords kOldPasswords;
     static const TestPasswords kNewPasswords;
-    /// Tests append an unencodable character to these passwords, so that writing them to a
-    /// configuration file fails.
+    /// The passwords for checking that error messages do not leak. A test provokes the error by
+    /// appending a character that the configuration files cannot hold.
     static const TestPasswords kUnencodablePasswords;
 
     /// Returns the path of `name` in the output folder, which is searched for leaked passwords.

@@ -4,8 +4,8 @@
 
 namespace das::test {
 
-/// Runs the connection test `task` synchronously and returns the reports of its checks. Checks that
-/// did not run are reported as skipped.
+/// Runs the connection test `task` synchronously and returns one report per check. A check that did
+/// not run has a report with the status "skipped".
 inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
                                        std::chrono::milliseconds timeout = std::chrono::seconds(10))
 {

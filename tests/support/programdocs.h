@@ -8,7 +8,8 @@
 
 namespace das::test {
 
-/// Returns the source of the generated man page NAME.1, with plain dashes and without font changes.
+/// Returns the roff source of the generated man page NAME.1. For easier searching, "\-" is replaced
+/// by "-" and the font escapes are removed.
 QString manPage(const QString &name);
 
 /// Returns the man page section that starts with the heading `title`, or an empty string.
@@ -25,8 +26,8 @@ QSet<QString> longOptionsOf(const Command &command);
 QStringList bashCompletions(const QStringList &commandWords, const QString &folder = {});
 /// Returns fish's tab completions for the last word of `commandWords`. The shell runs in `folder`.
 QStringList fishCompletions(const QStringList &commandWords, const QString &folder = {});
-/// Returns zsh's sorted tab completions for the last of `commandWords`. For a word such as
-/// "--out=x", only the part after the last "=" or "," is returned. The shell runs in `folder`.
+/// Returns zsh's tab completions for the last word of a command line, sorted. The shell runs in
+/// `folder`. A completion omits the text up to the last "=" or ",": "--out=x" is returned as "x".
 QStringList zshCompletions(const QStringList &commandWords, const QString &folder = {});
 
 } // namespace das::test

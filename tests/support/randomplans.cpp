@@ -23,8 +23,8 @@ private:
     QRandomGenerator &m_random;
 };
 
-/// Returns a random JDBC URL in an unusual form, such as a MySQL load-balancing URL. Returns an
-/// empty string for PostgreSQL.
+/// Returns a random JDBC URL in an unusual form, such as a MySQL load-balancing URL. There are no
+/// such samples for PostgreSQL, so its result is an empty string.
 QString randomCustomUrl(const DatabaseType &type, RandomChooser &chooser)
 {
     if (type.name == "mysql"_L1)

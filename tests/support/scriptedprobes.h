@@ -8,8 +8,8 @@
 
 namespace das::test {
 
-/// The predefined result of one step of a fake connection test. The step's ID is its title in lower
-/// case.
+/// The predefined result of one check of a fake connection test. The check's ID is its title in
+/// lower case.
 struct ScriptedCheck {
     QString title;
     ProbeStatus status = ProbeStatus::Passed;
@@ -22,8 +22,8 @@ struct ScriptedCheck {
 /// semaphore allows one more result.
 using ResultSemaphore = std::shared_ptr<QSemaphore>;
 
-/// Returns a fake connection test that reports the results in `script` without using the network.
-/// If `resultSemaphore` is set, the fake test acquires it before each result.
+/// Returns a fake connection test that reports `predefinedResults` without using the network.
+/// If `resultPermits` is set, the fake test waits for a permit before it reports each result.
 inline ProbeTask scriptedTask(const QString &probe, const QString &target,
                               const QString &planFieldKey, const QList<ScriptedCheck> &script,
                               const ResultSemaphore &resultSemaphore = {})

@@ -76,8 +76,8 @@ void SshCluster::addHost(const NodePlan &node)
 
 void SshCluster::enableHostChecks()
 {
-    constexpr int kListenBacklogSize =
-        1000; // The connections are never accepted, so they queue up.
+    // The connections are never accepted, so the queue must hold all connections of a test.
+    constexpr int kListenBacklogSize = 1000;
     for (const Connection &endpoint : servicesOf(*profileById(plan.product), plan)) {
         const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());
         service->setListenBacklogSize(kListenBacklogSize);

@@ -28,11 +28,10 @@ public:
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
     void createFile(const QString &name, const QByteArray &bytes) const;
-    /// Gives `folder` to the Unix user that runs the servers, so that its owner is not the SSH
-    /// user.
+    /// Makes kServerUserName the owner of `folder` and its contents. Aborts on failure.
     static void chownToServerUser(const QString &folder);
 
-    /// Starts an SSH server and creates a hosts file for an additional node.
+    /// Simulates the host of `node`: starts an SSH server and creates a stand-in for /etc/hosts.
     void addHost(const NodePlan &node);
 
     /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
@@ -40,7 +39,8 @@ public:
     /// NetworkSandbox::enter() first.
     void enableHostChecks();
 
-    /// Returns the Ansible settings (settings.yml) for the simulated hosts, without SSH addresses.
+    /// Returns the Ansible variables (settings.yml) for the simulated hosts. They do not include
+    /// the SSH redirection that writeAnsibleAndSshSettings() adds.
     QByteArray settings() const;
     /// Writes the Ansible settings and an SSH configuration that redirects each node's address to
     /// the node's local SSH server.
@@ -60,11 +60,13 @@ public:
     QByteArray owner = kServerUserName;
     ClusterPlan plan;
     std::list<SshServer> servers;
-    QMap<QString, Tree> before; ///< The contents of each installation folder, keyed by node ID.
+    /// The installation folders as snapshotHomes() recorded them, keyed by node ID.
+    QMap<QString, Tree> before;
 
 private:
     QTemporaryDir m_folder;
-    QStringList m_nodeAddresses; ///< The IP addresses from the plan, in the order of `servers`.
+    /// The IP addresses of the nodes. The nth address belongs to the nth SSH server in `servers`.
+    QStringList m_nodeAddresses;
     std::list<std::shared_ptr<QTcpServer>> m_fakeServiceListeners;
 };
 

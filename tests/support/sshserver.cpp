@@ -64,7 +64,7 @@ void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraC
             "PasswordAuthentication no\n"
             "PermitRootLogin prohibit-password\n"
             "Subsystem sftp internal-sftp\n"
-            // A private HOME keeps the user's .bashrc from running for every Ansible task.
+            // Use a private HOME, or every Ansible task would run the user's .bashrc.
             "SetEnv HOME=" +
             m_process.path({}).toUtf8() + ' ' + sessionEnvironment + '\n' + extraConfig);
     // When run as root, sshd needs this folder, which the system service normally creates.

@@ -7,7 +7,7 @@ namespace das::test {
 /// The settings that make an SshServer look like a separate host.
 struct SimulatedHostSettings {
     QString address;  ///< An additional IP address on which the server listens, on port 22.
-    QString home;     ///< The folder that SSH sessions see as /opt.
+    QString home;     ///< The folder that is mounted at /opt in SSH sessions.
     QString javaHome; ///< The value of JAVA_HOME in SSH sessions.
 };
 

@@ -20,12 +20,13 @@ public:
     /// Returns the server starts and stops in chronological order. A start is listed as "+FOLDER"
     /// and a stop as "-FOLDER", where FOLDER is the server's installation folder.
     QStringList history() const;
-    /// Returns the process ID of the latest server in the installation folder `home`, or 0.
+    /// Returns the process ID from wso2carbon.pid in the installation folder `home`, or 0 if there
+    /// is none.
     static int serverProcessId(const QString &home);
     /// Returns the number of running servers.
     int runningServerCount() const;
-    /// Makes the server in the installation folder `home` misbehave from its next start on. An
-    /// empty `home` clears the fault. The values of `fault` are:
+    /// Makes the server in the installation folder `home` misbehave from its next start on. To turn
+    /// the fault off for all servers, pass an empty `home`. The values of `faultName` are:
     /// - "port-taken": The server exits.
     /// - "alone": The server forms a separate cluster.
     /// - "refused": The server logs an error and hangs if its database password starts with

@@ -36,7 +36,7 @@ QByteArray productDisplayName(const QString &productId)
     return names[productId.section(u'-', 0, 0)];
 }
 
-/// Returns whether the product has the newest format of event-processor.xml. That format names the
+/// Returns whether the product's event-processor.xml has the format of DAS 3.2.0, which names the
 /// single-node mode "Single" (facts: event processing, modes).
 bool hasNewestEventProcessorLayout(const QString &productId)
 {
@@ -46,7 +46,8 @@ bool hasNewestEventProcessorLayout(const QString &productId)
         .contains(productId);
 }
 
-/// Removes the block that contains `innerText`. The block starts with `begin` and ends with `end`.
+/// Removes the block that contains `containedText`. The block starts with `begin` and ends with
+/// `end`.
 void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin, const QByteArray &innerText,
                           const QByteArray &end)
 {
@@ -200,8 +201,8 @@ void StandInPack::copySamplePack()
     }
 }
 
-/// Adapts the sample's storage configuration to products after DAS 3.0.0. Removes the storage for
-/// search indexes and, for products after DAS 3.0.x, adds the record store EVENT_STORE_WO.
+/// Adapts the sample's storage configuration to the product. DAS 3.0.1 and later have no storage
+/// for search indexes. DAS 3.1.0 and later also have the record store EVENT_STORE_WO.
 void StandInPack::adaptRecordStores()
 {
     if (m_productId == u"wso2das-3.0.0"_s)
@@ -253,9 +254,9 @@ void StandInPack::adaptEventProcessorXml()
                              "</mode>\n\n");
 }
 
-/// Adds the start script wso2server.sh, adapted to the product version. For example, the script of
-/// Enterprise Integrator 6.2.0 and later overwrites the environment variables from
-/// load-spark-env-vars.sh (facts: spark, link options).
+/// Adds the start script wso2server.sh, adapted to the product version. In Enterprise Integrator
+/// 6.2.0 and later, the script overwrites the variables that load-spark-env-vars.sh has set
+/// (facts: spark, link options).
 void StandInPack::addStartScript()
 {
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
@@ -286,8 +287,8 @@ void StandInPack::addStartScript()
     add(folder + u"wso2server.sh"_s, launcher, 0755);
 }
 
-/// Adds Enterprise Integrator's top-level configuration files, which have the same names as those
-/// of its analytics server. Also adds the analytics server's own version.txt.
+/// Adds the files that only Enterprise Integrator has: a second set of configuration files, such as
+/// carbon.xml, in the top-level conf folder, and the analytics server's own version.txt.
 void StandInPack::addEnterpriseIntegratorFiles()
 {
     for (const QString &name : {u"carbon.xml"_s, u"registry.xml"_s, u"user-mgt.xml"_s,

@@ -13,7 +13,8 @@ namespace das::test {
 /// wso2carbon.pid (facts: launcher, process id).
 class StandInServer {
 public:
-    /// `socket` is an optional socket descriptor that the process inherits.
+    /// The process inherits the descriptor `socket`, if given, and so appears to own that socket's
+    /// port.
     explicit StandInServer(const QString &home, qintptr socket = -1,
                            const QStringList &options = {})
     {

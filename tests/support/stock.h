@@ -13,7 +13,8 @@ inline constexpr char kNoUnpackedPacksMessage[] =
 QString unpackedPacksFolder();
 
 /// Returns the names of the unpacked WSO2 products that are available to tests, such as
-/// "wso2das-3.0.0". If their folder is missing, logs "Skipped in part" and returns an empty list.
+/// "wso2das-3.0.0". If their folder is missing, returns an empty list and logs that the test is
+/// partly skipped.
 QStringList unpackedPackNames();
 
 /// Returns the absolute path of the project's `tests` folder.

@@ -15,7 +15,8 @@ namespace das::test {
 /// - "readable" allows anonymous reads; only users can write.
 class SvnServers {
 public:
-    /// The kinds of TLS certificate. Apache has one HTTPS port for each kind.
+    /// The kinds of TLS certificate: a valid one, and three that clients must reject. Apache has
+    /// one HTTPS port for each kind.
     enum Certificate : quint8 { Good, Unknown, Expired, WrongHostName };
 
     explicit SvnServers(QString password);
@@ -25,7 +26,7 @@ public:
     QByteArray output() const { return m_svnserve.output() + m_apache.output(); }
 
     QString svn(const QString &path) const;
-    /// Returns the HTTP URL of `path`, which requires basic authentication.
+    /// Returns an HTTP URL of `path`. Requests to this URL require basic authentication.
     QString http(const QString &path) const;
     QString https(Certificate certificate, const QString &path) const;
     /// Returns an HTTP URL of `path` that requires no authentication.

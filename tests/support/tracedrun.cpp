@@ -51,7 +51,8 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
                     const QString &straceFault)
 {
-    const QTemporaryDir folder; // Keeps the strace log, which contains passwords, private.
+    // The strace log contains passwords, so write it to a folder that other users cannot read.
+    const QTemporaryDir folder;
     const QString tracePath = folder.filePath(u"trace"_s);
     QStringList straceCommand{
         u"-c"_s, u"umask 0; exec \"$@\""_s,

@@ -13,11 +13,11 @@ namespace das::test {
 /// table in tests/data/values.
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    /// The path of the configuration file, relative to the installation folder. In a "(changed
-    /// files)" row, which lists file names, this is the path of their folder.
+    /// The path of the configuration file, relative to the installation folder. If `place` is
+    /// kChangedFilesKeyword, this is the path of a folder.
     QString file;
-    /// The XML path, property key or Java option to look up. The special value "(changed files)"
-    /// marks a row that lists file names.
+    /// The XML path, property key or Java option to look up. If this is kChangedFilesKeyword,
+    /// `values` lists the names of the files that must change.
     QString place;
     QStringList values;
     QString where; ///< The row's location for failure messages, such as "table.txt:12".

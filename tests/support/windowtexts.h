@@ -10,7 +10,8 @@ namespace das::test {
 /// A text that is visible in a window or exposed to screen readers.
 struct WindowText {
     QString text;
-    QString place; ///< Identifies the widget and its property in failure messages.
+    /// The widget's class and object name, and the kind of text, for use in failure messages.
+    QString place;
 };
 
 /// Returns the texts, tool tips and accessible names of all visible widgets in `window`. The text
