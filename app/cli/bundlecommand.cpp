@@ -37,8 +37,8 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
         context.printMessage(*path);
         addJarToPlan(plan, *path);
     }
-    // Print the warnings about database connections now. Some of these warnings can be detected
-    // only after the JDBC drivers have been downloaded.
+    // Validate the plan again and print its warnings about database connections, because some of
+    // them can be detected only after the JDBC drivers have been downloaded.
     for (const Issue &issue : validate(plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
             context.printMessage(formatIssue(issue));

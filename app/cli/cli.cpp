@@ -13,7 +13,8 @@ namespace das {
 
 namespace {
 
-/// Replaces the help text of CLI11, which cannot be translated and has no examples.
+/// Makes `parser` print `help` for --help. CLI11's own help text cannot be translated and has no
+/// examples.
 void setHelp(CLI::App &parser, const QString &help)
 {
     parser.formatter_fn([help](const CLI::App * /*app*/, const std::string & /*name*/,

@@ -18,7 +18,7 @@ struct CliStreams {
     std::istream &in;
     std::ostream &out;          ///< Receives the results of the command.
     std::ostream &err;          ///< Receives errors, warnings and prompts.
-    Secrets environment = {};   ///< The passwords from environment variables.
+    Secrets environment = {};   ///< The passwords from environment variables, keyed by name.
     Keyring *keyring = nullptr; ///< The keyring with saved passwords. May be nullptr.
 };
 

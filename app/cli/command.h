@@ -9,7 +9,7 @@ struct CommandContext;
 
 enum class OptionKind : quint8 {
     Required,   ///< A mandatory value, either positional ("PLAN") or named ("--out").
-    Text,       ///< An optional value, either positional or named.
+    Text,       ///< A value that the user may omit, either positional or named.
     Flag,       ///< A switch that takes no value.
     List,       ///< One or more positional values at the end of the command line.
     Repeatable, ///< A named option that takes any number of values and may be repeated.
@@ -19,7 +19,7 @@ enum class OptionKind : quint8 {
 struct Completion {
     enum class Kind : quint8 {
         Nothing,
-        File, ///< Folders, and files that end in `suffix`.
+        File, ///< A file that ends in `suffix`. Folders are offered too, to navigate to the file.
         Folder,
         Choice,     ///< One of `choices`.
         ChoiceList, ///< Several of `choices`, separated by commas.

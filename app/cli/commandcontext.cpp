@@ -195,7 +195,7 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
             packs.homes.insert(path, packSurvey);
     }
     // If the plan keeps the nodes' existing Hazelcast membership settings, validation needs those
-    // settings. Read them from the installation folders of the nodes that were not inspected above.
+    // settings. So also inspect the installation folders of nodes that start from the product pack.
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::Keep && path == work.source)
             packs.homes.insert(surveyInstallationFolders({node.home}, work.plan.product));

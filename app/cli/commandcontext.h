@@ -37,8 +37,8 @@ struct CommandContext {
     void print(const QString &line) const;
     /// Prints one line to standard error, without control characters that could affect a terminal.
     void printMessage(const QString &line) const;
-    /// Prints several lines to standard output, without control characters that could affect a
-    /// terminal.
+    /// Prints `lines` to standard output. Unlike print(), it keeps line breaks and appends none.
+    /// Control characters that could affect a terminal are replaced.
     void printText(const QString &lines) const;
     void printJson(const QByteArray &json) const;
     /// Prints `line` to standard output. If --json was given, adds `object` to the JSON output

@@ -20,10 +20,11 @@ HelpRow optionRow(const CommandOption &option);
 /// Returns the text that `das-setup --help` prints.
 QString programHelp(const QList<Command> &commands);
 
-/// Returns the text that `das-setup VERB --help` prints.
+/// Returns the help text of one subcommand, as printed by `das-setup check --help`, for example.
 QString verbHelp(const Command &command);
 
-/// Returns the arguments part of a usage line, such as " PLAN [--json]". It starts with a space.
+/// Returns the text that follows the command's name in its usage line, such as " PLAN [--json]",
+/// including the leading space.
 QString usageArguments(const Command &command);
 
 /// Returns the usage line of a subcommand, such as "das-setup diff PLAN [--node ID] [--json]".

@@ -114,8 +114,8 @@ void runImport(CommandContext &context)
             .append(location);
     const QString planPath = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
-    // An import over SSH downloads the nodes' configuration files to `folder`. Without --out, the
-    // printed plan refers to that folder, so delete the folder only if --out is given.
+    // An import over SSH downloads the nodes' configuration files to `folder`. Delete the download
+    // afterwards if --out is given. Otherwise keep it, because the printed plan refers to it.
     const auto downloadFolderCleanup =
         qScopeGuard([&] { return planPath.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =

@@ -6,8 +6,8 @@
 
 namespace das {
 
-/// Catches SIGINT, SIGTERM and SIGHUP during its lifetime. A long operation polls isRequested() and
-/// stops at a safe point, so that it leaves nothing half written.
+/// Catches SIGINT, SIGTERM and SIGHUP while the object exists, so that they do not end the program.
+/// A long operation polls isStopRequested() and stops when no file is half written.
 class Interruption {
 public:
     Interruption();

@@ -83,7 +83,7 @@ QString zshDescription(const QString &help)
 /// Returns the specification of an option for zsh's _arguments; see zshcompsys(1).
 QString zshOptionSpec(const Program &program, const CommandOption &option)
 {
-    // The braces make zsh run the completion code unchanged, without adding its own arguments.
+    // Wrap the completion code in {...}, so that zsh runs it without adding its own arguments.
     const QString completionCode = valueCompletionCode(program, option.completion);
     const QString action = completionCode.isEmpty() ? QString() : u'{' + completionCode + u'}';
     if (option.isPositional()) {

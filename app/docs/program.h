@@ -18,8 +18,8 @@ struct Program {
     Command command;
     QList<InfoOption> infoOptions;
     QList<Command> verbs = {};
-    QList<InfoOption> subcommandInfoOptions =
-        {}; ///< Options that every subcommand has, such as --help.
+    /// The options that every subcommand has, such as --help.
+    QList<InfoOption> subcommandInfoOptions = {};
 };
 
 } // namespace das

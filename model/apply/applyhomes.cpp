@@ -66,9 +66,9 @@ Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
     return homes;
 }
 
-/// Returns `mode`, with the group-read bit of the existing file added if the server may need that
-/// bit to read the file. This is the case if the file is not world-readable, or if it belongs to
-/// root and a non-root group.
+/// Returns `mode`, adding the group-read bit of the existing file `targetPath` if the server may
+/// read that file through its group. That is assumed for a file that is not world-readable, and
+/// for a file whose owner is root but whose group is not.
 int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
     const std::optional<struct stat> status = statusOf(targetPath).value_or(std::nullopt);

@@ -25,8 +25,8 @@ struct SavedFile {
     bool operator==(const SavedFile &) const = default;
 };
 
-/// A symbolic link to an installation folder, created or removed by a deployment. These links exist
-/// because Spark needs the same installation path on every node.
+/// A symbolic link to an installation folder, created or removed by a deployment. Apache Spark
+/// needs the same installation path on every node, and such a link provides that path.
 struct SavedLink {
     QString path;
     QString target;
@@ -45,7 +45,8 @@ enum class BackupState : quint8 {
 /// The backup that one deployment created in one installation folder.
 struct BackupSet {
     QString home;
-    /// The folder name, such as "20261122T101500Z-101". Empty until the backup is complete.
+    /// The name of the backup's folder, such as "20261122T101500Z-101". Empty until the backup is
+    /// complete.
     QString name;
     BackupState state = BackupState::Applied;
     /// True if a restore of this backup has started but not finished.
@@ -54,8 +55,8 @@ struct BackupSet {
     /// than this program, created the backup.
     QStringList homes;
     QList<SavedFile> files;
-    /// The folders that the deployment created and that a restore must remove, parents first. Each
-    /// path is either absolute or relative to the installation folder.
+    /// The folders that the deployment created and that a restore must remove, parents first. A
+    /// relative path starts at the installation folder; absolute paths are allowed too.
     QStringList folders;
     QList<SavedLink> links;
 
@@ -100,7 +101,8 @@ Result<> markBackupsApplied(const QList<BackupSet> &backups);
 /// exists or cannot be written.
 Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text);
 
-/// Atomically replaces a metadata file of a committed backup. Fails if it cannot be written.
+/// Atomically replaces a metadata file of a backup that already has its final name. Fails if the
+/// file cannot be written.
 Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text);
 
 /// Returns the text of a backup's file list, with one line for each changed file. Fails if a path

@@ -103,7 +103,7 @@ Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &no
     rebaseOntoCurrentFiles(*changes, *deployedFiles);
     if (deployedFiles->isEmpty() || std::ranges::none_of(changes->files, onlyReordersLines))
         return changes;
-    // A change may only reorder lines, such as those that list the cluster members. Drop such a
+    // Some changes do nothing but reorder lines, such as the list of cluster members. Drop such a
     // change if the file on disk already satisfies the plan, to avoid a needless rewrite.
     changeBuilder.setPack(home);
     const Result<NodeChanges> changesToCurrentFiles = changeBuilder.changesFor(node);

@@ -8,8 +8,8 @@ namespace das {
 /// plan. Fails if the backups cannot be read or the changes cannot be computed.
 ///
 /// The changes start from the original files in the backups, so that edits of an earlier plan are
-/// reverted. Files that a user has edited since, and added jars, are not reverted. A change with
-/// empty new content removes the file.
+/// reverted. Added jars, and files that a user edited after their deployment, are not reverted. A
+/// change with empty new content removes the file.
 ///
 /// This function replaces the pack of `changeBuilder`, so call setPack() before reusing it.
 Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &node,

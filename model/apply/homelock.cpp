@@ -29,8 +29,8 @@ QString lockFileNameForProcess(qint64 processId)
     return u"%1@%2"_s.arg(processId).arg(QSysInfo::machineHostName());
 }
 
-/// Returns whether the process that created a lock entry may still be running. A process on
-/// another host is assumed to be running.
+/// Returns whether the process that created a lock file may still be running. A process on another
+/// host is assumed to be running.
 bool isLockHolderPossiblyAlive(const QString &lockFileName)
 {
     const qint64 processId = lockFileName.section(u'@', 0, 0).toLongLong();
@@ -112,8 +112,8 @@ Result<HomeLock> HomeLock::take(const QString &home)
         // A failure is harmless: the next das-setup process removes the stale lock file.
         std::ignore = removeFile(lockFolder + u'/' + ownLockFileName);
         QDir().rmdir(lockFolder);
-        // Remove the backup folder if it is empty. If this process has just created the folder as
-        // the wrong user, the right user would be unable to write backups.
+        // Remove the backup folder if it is empty. It may have just been created by a user other
+        // than the installation's owner, who would then be unable to write backups into it.
         QDir().rmdir(backupRoot);
         return tl::unexpected(lockResult.error());
     }
@@ -148,9 +148,9 @@ HomeLock::~HomeLock()
     uncommittedBackup.home = m_lockedHomePath;
     QDir(uncommittedBackup.folder()).removeRecursively();
     QDir lockFolder(backupFolder(m_lockedHomePath) + kLockFolder);
+    // Try the removal twice, because a leftover lock would block other deployments.
     if (!lockFolder.removeRecursively())
-        lockFolder
-            .removeRecursively(); // Retry, because a leftover lock would block other deployments.
+        lockFolder.removeRecursively();
     QDir().rmdir(backupFolder(m_lockedHomePath));
 }
 

@@ -23,10 +23,11 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.
 struct RestoredFile {
-    /// The file's path, its current hash (`before`) and its hash after the restore (`after`).
+    /// Describes the change that the restore makes: `before` is the file's current hash, and
+    /// `after` is the hash of the restored content.
     SavedFile file;
-    /// The path of the file's copy in the backup. No copy exists if the deployment created the
-    /// file.
+    /// The path at which the backup stores the content to restore. Nothing is stored there if the
+    /// deployment created the file.
     QString copy;
     /// True if the file was edited after the deployment.
     bool isEdited = false;
@@ -41,10 +42,10 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &set);
 /// read.
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file);
 
-/// Undoes a deployment by restoring its backups `sets`. Returns the restored installation folders.
+/// Undoes a deployment by restoring its `backups`. Returns the restored installation folders.
 ///
-/// Fails without changing anything if a folder was deployed to or restored in the meantime. With
-/// EditedFiles::Refuse, it also fails if a user has edited a deployed file.
+/// Fails without changing anything if a folder has been deployed to or restored since `backups`
+/// were read. With EditedFiles::Refuse, it also fails if a user has edited a deployed file.
 Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles editedFilePolicy);
 
 } // namespace das

@@ -162,8 +162,8 @@ bool wasFullyDeployed(const BackupSet &backup)
 
 /// Locks the installation folders `homes` and returns the newest backup of each.
 ///
-/// An interrupted deployment must be undone first and as a whole. If there is one, the result
-/// contains only its backups, including those in folders that `homes` does not list.
+/// An interrupted deployment must be undone first, in all its folders at once. If there is one, the
+/// result contains only its backups, including those in folders that `homes` does not list.
 Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
                                                      std::vector<HomeLock> &locks)
 {
@@ -192,7 +192,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
         if (!latestBackup)
             return tl::unexpected(latestBackup.error());
         if (!latestBackup->has_value())
-            continue; // Another process restored the backup before the lock was acquired.
+            continue; // Another process undid the deployment before the lock was acquired.
         const BackupSet &backup = **latestBackup;
         backups.append(backup);
         if (!isInterrupted(backup))

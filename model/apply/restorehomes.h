@@ -20,7 +20,7 @@ struct EditedFile {
 struct RestoredHome {
     QString home;
     QString backup;    ///< The path of the backup, which now ends in ".restored".
-    QStringList files; ///< The restored files, relative to the installation folder.
+    QStringList files; ///< The paths of the restored files, relative to `home`.
     bool wasInterrupted = false;
 };
 
@@ -32,7 +32,7 @@ struct RestoreOutcome {
 /// Selects how a restore treats files that were edited after the deployment.
 enum class EditedFiles : quint8 {
     Refuse,
-    Replace, ///< Overwrite them, but keep the edited content in the backup.
+    Replace, ///< Overwrite the edited files, but keep their content in the backup.
 };
 
 /// Restores each installation folder in `homes` from its newest backup, including file modes,
@@ -42,8 +42,8 @@ enum class EditedFiles : quint8 {
 /// If a deployment was interrupted, the function instead undoes that deployment in all its folders.
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited);
 
-/// Deletes the backups that were already restored, because they still contain passwords, and
-/// returns their paths. Fails if a folder is locked or a backup cannot be read or deleted.
+/// Deletes the backups of undone deployments, which are no longer needed but contain passwords.
+/// Returns their paths. Fails if a folder is locked or a backup cannot be read or deleted.
 Result<QStringList> removeRestoredBackups(const QStringList &homes);
 
 /// Cleans up after interrupted deployments in the installation folders `homes`. A deployment is

@@ -150,8 +150,8 @@ Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 
 Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version)
 {
-    // Sync the backups to disk before creating temporary files. After a crash, the backups are
-    // needed to find and remove those files.
+    // Sync the backups to disk first: after a crash, they are needed to find the temporary files.
+    // Then remove any temporary files that an earlier attempt has left.
     if (const Result<> cleanupResult =
             flushBackupsToDisk(backups).and_then([&backups] { return removeStagedFiles(backups); });
         !cleanupResult)

@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// The two versions of a file in a backup: before the deployment (Saved) and after it (Written).
+/// Selects one of the two versions of a file that a backup contains.
 enum class FileVersion : quint8 { Saved, Written };
 
 /// Copies either the old or the new version of each file from the backups into the installation
@@ -17,7 +17,7 @@ enum class FileVersion : quint8 { Saved, Written };
 Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version);
 
 /// Returns the full path of the file `path` in the installation folder `home`. If the file's parent
-/// folder exists, symbolic links are resolved, and the function fails if that is impossible.
+/// folder exists, symbolic links are resolved. Fails if a link cannot be resolved.
 Result<QString> resolveTargetPath(const QString &home, const QString &path);
 
 /// Returns the SHA-256 hash of a file, or an empty string if it is missing. Fails if unreadable.

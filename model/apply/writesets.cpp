@@ -63,7 +63,8 @@ QStringList foldersToCreate(const BackupSet &backup)
 Result<> createBackup(BackupSet &backup, qsizetype homeIndex, const QList<MetadataFile> &metadata,
                       const BackupFiller &fillBackup)
 {
-    QDir(backup.folder()).removeRecursively(); // Remove the leftovers of a killed deployment.
+    // Remove the unfinished backup that a crashed das-setup process may have left.
+    QDir(backup.folder()).removeRecursively();
     const Result<> createResult = makeFolders(backup.folder(), backup.home, kPrivateFolderMode);
     if (const Result<> fillResult = createResult ? fillBackup(backup, homeIndex) : createResult;
         !fillResult)

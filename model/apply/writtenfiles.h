@@ -23,7 +23,7 @@ struct WrittenFile {
     QByteArray current;
     bool isNew = false;    ///< True if a deployment created the file.
     bool exists = true;    ///< True if the file currently exists.
-    bool isEdited = false; ///< True if the current content matches none of the deployments.
+    bool isEdited = false; ///< True if no deployment wrote the current content.
 };
 
 /// Returns the files in `home` that das-setup or apply.sh deployed and that have not been restored,

@@ -7,8 +7,8 @@
 namespace das {
 
 /// A PackSource that caches the files and folder listings that it reads from another PackSource.
-/// Callers use the cache to detect that two installation folders have identical files, and then
-/// reuse the results that they computed for the first folder.
+/// When it is switched to another installation folder, setPack() reports whether the cached files
+/// are identical there. The caller can then reuse the results that it computed from those files.
 class CachingPack final : public PackSource {
 public:
     /// Switches to reading from `pack`, which is not copied and must stay alive. Returns true if

@@ -30,8 +30,8 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
     const QString mavenPath = QStandardPaths::findExecutable(u"mvn"_s);
     if (mavenPath.isEmpty())
         return fail(Text::tr("Maven is not installed on this computer"), jar.name);
-    const QTemporaryDir
-        downloadFolder; // Maven runs in an empty folder so that it finds no pom.xml.
+    // Maven runs in an empty folder so that it finds no pom.xml.
+    const QTemporaryDir downloadFolder;
     if (!downloadFolder.isValid())
         return fail(downloadFolder.errorString(), QDir::tempPath());
     QProcess maven;

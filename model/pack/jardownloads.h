@@ -15,8 +15,9 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 /// fails, if the SHA-256 hash is wrong, or if `isCancelled` returns true.
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
 
-/// Returns the jar that the user should download by hand if Maven is not available. For SVNKit and
-/// its dependencies, this is WSO2's all-in-one SVNKit jar. Any other jar is returned unchanged.
+/// Returns the jar that the user should download in place of `jar` if Maven is not available.
+/// WSO2's all-in-one SVNKit jar replaces SVNKit and its dependencies. Any other jar is returned
+/// unchanged.
 JarSource jarForManualDownload(const JarSource &jar);
 
 /// Adds the jar at `path` to the plan. A JDBC driver is assigned to each connection of its database

@@ -30,7 +30,7 @@ constexpr std::array kJarSignatures{
     JarSignature{"trilead"_L1, "trilead"_L1, JarKind::Trilead},
 };
 
-/// Returns the value of `key` in the main section of a jar manifest, without its parameters.
+/// Returns the value of `key` in the main section of a jar manifest, up to the first ";".
 /// Continuation lines, which start with a space, are joined first.
 QString manifestValue(const QByteArray &manifest, const char *key)
 {
@@ -51,7 +51,7 @@ struct JarSortKey {
     /// True for MySQL Connector/J versions after 5.1, which are sorted last. Version 5.1 is
     /// preferred because it runs on Java 7, which the oldest products need.
     bool isNewConnectorJ = false;
-    bool lacksOsgiManifest = false; ///< The jar is not an OSGi bundle.
+    bool lacksOsgiManifest = false; ///< True if the jar is not an OSGi bundle.
 
     auto operator<=>(const JarSortKey &) const = default;
 };

@@ -71,8 +71,8 @@ struct JarInfo {
     QString path;
     JarKind kind = JarKind::Other;
     QVersionNumber version; ///< Null if the version is unknown.
-    bool wasManifestRead =
-        false;                 ///< True if the manifest was read, false if only the name was used.
+    /// True if the jar was identified by its manifest, false if only its file name was used.
+    bool wasManifestRead = false;
     bool isOsgiBundle = false; ///< True if the manifest declares an OSGi bundle.
 
     QString name() const; ///< Returns the file name without its folder.
@@ -98,7 +98,8 @@ JarInfo identifyJar(const QString &path);
 
 /// The jars that a plan refers to, and other usable jars on this computer.
 struct JarInventory {
-    QHash<QString, JarInfo> inPlan; ///< Keyed by the path as written in the plan.
+    /// The jars that the plan refers to, keyed by their path as written in the plan.
+    QHash<QString, JarInfo> inPlan;
     /// The JDBC drivers and SVN client libraries found on this computer, grouped by kind with the
     /// preferred jar first: Connector/J 5.1 before later versions, and otherwise the newest.
     QList<JarInfo> discoveredJars;

@@ -30,8 +30,8 @@ struct PackDocument {
     LineTable lines{{}};
 };
 
-/// An element of a parsed XML file, or the whole document if `id` is -1. The member functions take
-/// XPath-like paths relative to this element, such as "/datasources/datasource".
+/// An element of a parsed XML file. The default `id`, -1, refers to the whole document. The member
+/// functions take XPath-like paths relative to this element, such as "/datasources/datasource".
 struct PackElement {
     const PackDocument *document = nullptr;
     int id = -1;
@@ -52,15 +52,16 @@ public:
     {
     }
 
-    /// Reads the current value of `setting` from its configuration file. `facts` supplies the
-    /// values for any ${name} placeholders in the setting's XML path or property key.
+    /// Reads the current value of `setting` from its configuration file. Each ${name} placeholder
+    /// in the setting's XML path or property key is replaced by looking up the name in `facts`.
     ConfigValue value(const EditTemplate &setting, const Facts &facts = {});
     /// Returns the current value of the setting that the product profile calls `id`, such as
     /// "mail.host". Returns an empty value if the ID is unknown.
     ConfigValue value(const QString &id);
     /// Returns the XML document `file`, whose path is relative to the configuration folder.
     PackElement xml(const QString &file);
-    /// Returns the parsed file at `path`, which is relative to the installation folder.
+    /// Returns the parsed file at `path`, which is relative to the installation folder. A failure
+    /// to read or parse the file is reported by error(), unless `isOptionalFile` is true.
     const PackDocument &document(const QString &path, DocumentKind kind, bool isOptional = false);
     /// Returns the paths of the *-datasources.xml files relative to the configuration folder.
     /// master-datasources.xml comes first (facts: files, datasource files).

@@ -77,8 +77,8 @@ bool hasReleaseVersion(const QString &versionLine)
     return !versionLine.contains("${"_L1) && !versionLine.contains("SNAPSHOT"_L1);
 }
 
-/// Returns the version in an OSGi bundle's file name, such as "4.4.2" for
-/// "org.wso2.carbon.core_4.4.2.jar", or an empty string if the pack lacks the bundle.
+/// Returns the version of the pack's OSGi bundle `symbolicName`, or an empty string if the pack
+/// lacks it. The version is taken from the file name, as in "org.wso2.carbon.core_4.4.2.jar".
 QString bundleVersion(const PackSource &pack, const QString &bundle)
 {
     const QRegularExpression pattern(u'^' + QRegularExpression::escape(bundle) +
@@ -155,8 +155,9 @@ Result<bool> packContains(const PackSource &pack, const QString &path)
         [](const std::optional<PackFile> &file) { return file.has_value(); });
 }
 
-/// Returns an error message if the product pack lacks the analytics server, or else an empty
-/// string. WSO2 Enterprise Integrator ships both with and without it (facts: versions, folders).
+/// Returns a message for the user if the pack lacks the analytics server, as some Enterprise
+/// Integrator packs do (facts: versions, folders). Returns an empty string if the server is
+/// present. Fails if the pack cannot be read.
 Result<QString> missingAnalyticsServerMessage(const PackSource &pack, const ProductProfile &profile)
 {
     const QString carbonXml = profile.configuration + u"/carbon.xml"_s;

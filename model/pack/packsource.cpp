@@ -174,7 +174,8 @@ bool isSafeRelativePath(const QString &path)
         if (pathComponent.isEmpty() || pathComponent == u"." || pathComponent == u"..")
             return false;
     }
-    // Reject a leading "C:", which is a drive letter if the node bundle is unpacked on Windows.
+    // Reject a leading "C:". The path may end up in a zip that is unpacked on Windows, where that
+    // is a drive letter.
     return !(path.size() > 1 && path[1] == u':');
 }
 

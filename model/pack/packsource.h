@@ -27,11 +27,12 @@ struct PackFile {
 class PackSource {
 public:
     virtual ~PackSource() = default;
-    /// Returns a file, or std::nullopt if it does not exist. Fails if it cannot be read safely.
+    /// Returns a file, or std::nullopt if it does not exist. Fails if the file is unreadable, too
+    /// large or not a regular file, for example.
     virtual Result<std::optional<PackFile>> read(const QString &path) const = 0;
     /// Returns the names of the files directly in `folder`, or an empty list if it does not exist.
     virtual QStringList fileNames(const QString &folder) const = 0;
-    /// Returns the full name of the file at `path` for use in messages.
+    /// Returns `path` together with the location of the pack, to identify the file in messages.
     virtual QString describe(const QString &path) const = 0;
 };
 

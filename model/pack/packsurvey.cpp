@@ -173,7 +173,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.installedJarNames.removeIf(
         [](const QString &name) { return !name.endsWith(".jar"_L1); });
     // Look for an installed SVNKit OSGi bundle. Ignore svnkit_*_1.0.0.jar, because the server
-    // generates that file itself from a plain jar.
+    // generates that file itself from a jar that is not an OSGi bundle.
     static const QRegularExpression svnKitJarPattern(
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);

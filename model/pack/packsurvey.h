@@ -2,7 +2,7 @@
 
 /// \file
 /// Inspects product packs and installation folders for anything that affects a cluster, such as
-/// edited files, a running server or default passwords. validate/ turns the results into issues.
+/// edited files, a running server or default passwords. The validation rules report the results.
 
 #include "pack/jars.h"
 #include "pack/keystore.h"
@@ -22,9 +22,10 @@ namespace das {
 /// A *-datasources.xml file that is not valid XML or defines a datasource a second time. One such
 /// file prevents the server from loading any datasource (facts: files, datasource files).
 struct InvalidDatasourceFile {
-    QString file;                         ///< The file name, without its folder.
-    QStringList duplicateDatasourceNames; ///< The duplicate datasource names. Empty if the file is
-                                          ///< unreadable.
+    /// The file name, without its folder.
+    QString file;
+    /// The datasources that the file defines a second time. Empty if the file is unreadable.
+    QStringList duplicateDatasourceNames;
 
     bool operator==(const InvalidDatasourceFile &) const = default;
 };
@@ -49,12 +50,13 @@ struct PackSurvey {
     QStringList missingFiles;
     /// The paths of the files in which a setting differs from its original value.
     QStringList editedFiles;
-    /// True if a node bundle was unpacked here, that is, das-setup/manifest.json exists.
+    /// True if the output of `das-setup bundle` for a node was unpacked in this folder, that is,
+    /// das-setup/manifest.json exists.
     bool containsNodeBundle = false;
     std::optional<NodeIdFile> nodeId;
     /// The process ID in wso2carbon.pid, if the file exists. It is 0 if the content is invalid.
     std::optional<qint64> processId;
-    /// True if the server with that process ID is running on this computer.
+    /// True if the server of this installation folder is running on this computer.
     bool isRunning = false;
     /// The path of hazelcast.xml if the file exists and the product version reads it.
     QString hazelcastXml;
@@ -90,7 +92,7 @@ struct PackSurvey {
 /// The inspection results for a plan's product pack and its accessible installation folders.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    /// The inspection result for each node, keyed by the path from which its files were read.
+    /// The inspection results for the nodes' installation folders and snapshots, keyed by path.
     QHash<QString, PackSurvey> homes;
     JarInventory jars{}; ///< The jars on this computer.
 
@@ -106,9 +108,9 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
 /// Returns whether `path` can be opened as a pack and has settings that differ from the originals.
 bool hasEditedSettings(const QString &path, const ProductProfile &profile);
 
-/// Opens, recognizes and inspects the pack at `path`. `product` is the profile ID to prefer if the
-/// version is ambiguous. Returns std::nullopt if `path` does not exist. Other failures are reported
-/// in PackSurvey::problem.
+/// Opens, recognizes and inspects the pack at `path`. If several product profiles match, the one
+/// with the ID `product` is used. Returns std::nullopt if `path` does not exist. Other failures are
+/// reported in PackSurvey::problem.
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product);
 
 /// Inspects each path in `homes` that is a local folder or snapshot file. The keys are the paths.

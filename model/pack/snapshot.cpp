@@ -14,8 +14,8 @@ namespace {
 
 const QByteArray kSnapshotHeader = "das-setup-snapshot 1\n";
 
-/// Adds the file content at `offset` to `snapshot` and advances `offset` past it. `line` is the
-/// file's header, "SIZE PATH". Returns false if the size does not match the data.
+/// Adds one file to `snapshot`. `line` is the file's header, "SIZE PATH". The content is read from
+/// `bytes` at `offset`, which is then advanced. Returns false if the size does not match the data.
 bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &offset,
                     Snapshot &snapshot)
 {

@@ -1,8 +1,7 @@
 #pragma once
 
 /// \file
-/// Reads and atomically writes whole files. The model, the command line and the wizard use these
-/// functions for plans, password files and generated documents.
+/// Reads and atomically writes whole files, such as plans, password files and generated documents.
 
 #include "support/result.h"
 
@@ -20,14 +19,15 @@ inline constexpr qint64 kMaxFileSizeBytes = 64LL * 1024 * 1024;
 /// kMaxFileSizeBytes.
 Result<QByteArray> readFile(const QString &path);
 
-/// Works like readFile(), but fails if `path` is not a regular file, so it cannot block on a pipe.
+/// Returns the content of a regular file. Unlike readFile(), it fails for a pipe, which could
+/// block.
 Result<QByteArray> readRegularFile(const QString &path);
 
 /// Atomically replaces the file at `path` by writing a temporary file and renaming it. Symbolic
-/// links are followed, and devices and pipes are written directly. Fails if writing fails.
+/// links are followed, and devices and pipes are written directly. Fails on an I/O error.
 ///
-/// `permissions` normally applies only to a new file, but kPrivateFileMode is also applied to an
-/// existing one. If the process runs as root, an existing file keeps its owner.
+/// A new file gets `permissions`. An existing file keeps its own, unless `permissions` is
+/// kPrivateFileMode. If the process runs as root, an existing file also keeps its owner.
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions);
 

@@ -8,7 +8,8 @@
 #include <QRegularExpression>
 #include <QTranslator>
 
-void initTranslations() // Q_INIT_RESOURCE must be used outside any namespace.
+/// Registers the embedded translation files. Q_INIT_RESOURCE must be used outside any namespace.
+void initTranslations()
 {
     Q_INIT_RESOURCE(translations);
 }
@@ -46,8 +47,8 @@ private:
     BidiIsolation m_isolation;
 };
 
-/// Removes the installed translator named `name`, and installs `translator` in its place if
-/// `isLoaded` is true.
+/// Removes the installed translator named `name`, and installs `translator` in its place if it has
+/// loaded its translation file.
 void replaceTranslator(const QString &name, QTranslator *translator, bool isLoaded)
 {
     // Deleting the previous translator also uninstalls it.

@@ -18,7 +18,9 @@ const QList<Language> &languages();
 /// matches. `preferredLocales` lists locale names, such as "de-CH" or "C", in order of preference.
 QString bestSupportedLanguage(const QStringList &preferredLocales);
 
-/// Controls whether the %1 arguments of translated texts are wrapped in bidirectional isolates.
+/// Controls whether the %1 arguments of translated texts are wrapped in invisible Unicode
+/// characters (bidirectional isolates) that keep a path or address readable within right-to-left
+/// text.
 enum class BidiIsolation { Off, On };
 
 /// Switches the application's texts, Qt's texts and the default locale to the language `code`.

@@ -2,7 +2,7 @@
 
 /// \file
 /// File operations that preserve owner, mode, ACLs and timestamps, which Qt's file classes do not.
-/// apply/ uses them to change installation folders. Changes are durable only after
+/// Deployments use them to change installation folders. Changes are durable only after
 /// syncFileSystems(). A function fails if a system call fails; the error has the path and reason.
 
 #include "support/result.h"
