@@ -27,7 +27,7 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
         const JarSource manualDownloadSource = jarForManualDownload(jar);
         const auto manuallyDownloadedJar = std::ranges::find(
             jarsOnThisComputer, QString(manualDownloadSource.name), &JarInfo::name);
-        if (!path && manualDownloadSource.artifact.isEmpty() &&
+        if (!path && manualDownloadSource.mavenCoordinates.isEmpty() &&
             manuallyDownloadedJar != jarsOnThisComputer.end())
             path = manuallyDownloadedJar->path;
         if (!path)

@@ -16,7 +16,7 @@ void runCheck(CommandContext &context)
     const QString &packPath = work->source;
     JarSearchPaths jarSearchPaths{{}, packPath, {}};
     for (const NodePlan &node : work->plan.nodes)
-        jarSearchPaths.installationFolders.append(node.filesPath());
+        jarSearchPaths.installationFolders.append(node.snapshotOrHomePath());
     for (const QString &jar : jarPathsOf(work->plan))
         jarSearchPaths.inPlan.insert(jar, jar);
     const PackSurveys packs{

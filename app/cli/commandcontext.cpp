@@ -179,7 +179,7 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
     CachingPack packReadCache;
     PackSurvey packSurvey;
     for (const auto &[node, path] : nodeSources) {
-        const bool isProductPack = path == work.source && path != node.filesPath();
+        const bool isProductPack = path == work.source && path != node.snapshotOrHomePath();
         if (isProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
@@ -197,7 +197,7 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
     // If the plan keeps the nodes' existing Hazelcast membership settings, validation needs those
     // settings. So also inspect the installation folders of nodes that start from the product pack.
     for (const auto &[node, path] : nodeSources) {
-        if (work.plan.cluster.membership == Membership::Keep && path == work.source)
+        if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
             packs.homes.insert(surveyInstallationFolders({node.home}, work.plan.product));
     }
     return packs;

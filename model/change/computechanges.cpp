@@ -245,7 +245,7 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
         if (const Result<> passwordCheck = checkPasswordCharacters(password, name); !passwordCheck)
             return failAt(planKeyForPassword(name), passwordCheck.error());
     }
-    const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::Keep;
+    const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::KeepExisting;
     if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&
         PackFiles(m_packReader, m_profile).editedFiles().isEmpty() &&
         (!node.templateNodeId.isEmpty() || hasEditedSettings(node.home, m_profile)))

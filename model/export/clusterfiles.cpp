@@ -110,8 +110,9 @@ QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan
     const TopologyState state = topologyState(plan, validate(written, &profile));
     QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};
     for (const DatabaseConnection &connection : plan.connections)
-        files.append({databasesFile(plan, connection),
-                      createDatabasesSql(profile, planForConnection(plan, connection)).toUtf8()});
+        files.append(
+            {databasesFile(plan, connection),
+             createDatabasesSql(profile, planReducedToConnection(plan, connection)).toUtf8()});
     files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
     if (const QString clients = clientNotes(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});

@@ -25,7 +25,7 @@ QString tablesOf(const ProductProfile &profile, const ClusterPlan &plan)
         return newer + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsOf(connection).first();
-    return QString(connection.type->strictModeWorkaround->shellSwitchByServerVersion)
+    return QString(connection.type->strictModeWorkaround->versionCaseStatementTemplate)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              older, newer);
 }
@@ -47,7 +47,7 @@ QString onServer(const ProductProfile &profile, ClusterPlan plan, const QString 
     const bool hasHost = !connection.host.isEmpty() || connection.type->usesUserAsDatabase;
     if (!hasHost)
         connection.host = u"HOST"_s;
-    const QString variable = connection.type->passwordVariable;
+    const QString variable = connection.type->passwordEnvironmentVariable;
     const QString ask =
         variable.isEmpty()
             ? QString()
@@ -84,7 +84,7 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
     const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections) {
         if (unsupportedJdbcScheme(all, connection).isEmpty())
-            script += onServer(profile, planForConnection(all, connection),
+            script += onServer(profile, planReducedToConnection(all, connection),
                                databasesFile(all, connection));
     }
     return script;

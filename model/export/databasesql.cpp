@@ -36,8 +36,8 @@ QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
     const QString newer = tableScript(type, profile, tables, true);
     if (tables == TableCreationMethod::MetricsScript || type.strictModeWorkaround == nullptr)
         return u"tables: "_s + older;
-    return QString(older == newer ? type.strictModeWorkaround->disableStrictModeComment
-                                  : type.strictModeWorkaround->scriptChoiceComment)
+    return QString(older == newer ? type.strictModeWorkaround->strictModeOffComment
+                                  : type.strictModeWorkaround->scriptPerVersionComment)
         .replace(u"{older}"_s, older)
         .replace(u"{newer}"_s, newer);
 }
@@ -70,10 +70,11 @@ QString createOnServer(const ProductProfile &profile, const ClusterPlan &plan)
     const DatabaseConnection &connection = plan.connection();
     QString sql =
         u"-- Databases of %1 for %2 on %3.\n"_s.arg(oneLine(profile.title), connection.type->title,
-                                                    oneLine(serverLocation(connection))) +
+                                                    oneLine(serverAddressText(connection))) +
         QString(connection.type->creationSqlComment).replace(u"{user}"_s, oneLine(connection.user));
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        const bool isLatin1 = characterSetOf(profile, database.tables, true) == "latin1"_L1;
+        const bool usesLatin1Charset =
+            characterSetOf(profile, database.tables, true) == "latin1"_L1;
         sql += u"\n-- %1; %2\n"_s.arg(oneLine(database.purpose),
                                       tablesComment(*connection.type, profile, database.tables));
         if (!connection.type->usesUserAsDatabase && database.user != connection.user)
@@ -82,7 +83,7 @@ QString createOnServer(const ProductProfile &profile, const ClusterPlan &plan)
         DatabaseConnection owner = inSchema(connection, database.schema);
         if (!connection.type->usesUserAsDatabase)
             owner.user = database.user;
-        sql += connection.type->creationSql(owner, database.name, isLatin1);
+        sql += connection.type->creationSql(owner, database.name, usesLatin1Charset);
     }
     return sql;
 }
@@ -113,11 +114,11 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile,
         return isStrict && type.strictModeWorkaround != nullptr &&
                        profile.traits.hasStrictMySqlScript
                    ? QString(type.strictModeWorkaround->script)
-                   : u"dbscripts/%1.sql"_s.arg(type.scriptName);
+                   : u"dbscripts/%1.sql"_s.arg(type.tableScriptBaseName);
     case TableCreationMethod::MetricsScript:
-        return u"dbscripts/metrics/%1.sql"_s.arg(type.scriptName);
-    case TableCreationMethod::Product:
-    case TableCreationMethod::SparkScripts:
+        return u"dbscripts/metrics/%1.sql"_s.arg(type.tableScriptBaseName);
+    case TableCreationMethod::CreatedAtRuntime:
+    case TableCreationMethod::ScheduledSparkScripts:
     case TableCreationMethod::Manual:
         break;
     }
@@ -153,9 +154,9 @@ QString tableMaker(TableCreationMethod tables)
     case TableCreationMethod::ServerScript:
     case TableCreationMethod::MetricsScript:
         break;
-    case TableCreationMethod::Product:
+    case TableCreationMethod::CreatedAtRuntime:
         return u"the server creates the tables"_s;
-    case TableCreationMethod::SparkScripts:
+    case TableCreationMethod::ScheduledSparkScripts:
         return u"the tables appear some minutes after the first start"_s;
     case TableCreationMethod::Manual:
         return u"create and fill BLOCKS, LOCATION and IP_LOCATION by hand, from GeoLite"_s;
@@ -196,7 +197,7 @@ QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &pla
         if (const QString scheme = unsupportedJdbcScheme(all, connection); !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
         else
-            parts.append(createOnServer(profile, planForConnection(all, connection)));
+            parts.append(createOnServer(profile, planReducedToConnection(all, connection)));
     }
     return parts.join(u'\n');
 }
@@ -218,7 +219,7 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
     for (const DatabaseConnection &connection : plan.connections) {
         const DatabaseType &type = *connection.type;
         for (const PlannedDatabase &database :
-             plannedDatabases(planForConnection(plan, connection))) {
+             plannedDatabases(planReducedToConnection(plan, connection))) {
             const QString script = tableScript(type, profile, database.tables, isStrict);
             if (script.isEmpty())
                 continue;
@@ -242,8 +243,8 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
     if (newer == older)
         return newer;
     const StrictModeWorkaround &strict = *defaultDatabaseType().strictModeWorkaround;
-    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.strictServerVersions), newer,
-                                       Text::tr(strict.lenientServerVersions), older);
+    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.versionsRejectingZeroDates), newer,
+                                       Text::tr(strict.versionsAcceptingZeroDates), older);
 }
 
 } // namespace das

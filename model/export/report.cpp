@@ -71,7 +71,7 @@ QString databasesHtml(const ClusterPlan &plan)
         const QString server = u"%1, %2:%3"_s.arg(serverTitle(plan, connection), connection.host,
                                                   QString::number(connection.port));
         for (const PlannedDatabase &database :
-             plannedDatabases(planForConnection(plan, connection)))
+             plannedDatabases(planReducedToConnection(plan, connection)))
             rows.append({u"<b>%1</b>"_s.arg(escaped(database.name)), escaped(database.purpose),
                          escaped(server), escaped(database.user)});
     }

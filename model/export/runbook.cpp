@@ -38,17 +38,17 @@ QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString lines;
     for (const DatabaseConnection &connection : plan.connections) {
-        const ClusterPlan server = planForConnection(plan, connection);
+        const ClusterPlan server = planReducedToConnection(plan, connection);
         const int databases = databasesOfNode(server);
         const int pools = connectionPools(&profile, server);
         if (databases == 0)
             continue;
         const QString limit = unsupportedJdbcScheme(plan, connection).isEmpty()
-                                  ? markdownCode(connection.type->connectionLimitSetting)
+                                  ? markdownCode(connection.type->connectionLimitSettingName)
                                   : u"the connection limit"_s;
         lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4 "
                  "databases, with about %5 connections each%6. For %7 nodes, set %8 above "_s.arg(
-                     serverTitle(plan, connection), markdownText(serverLocation(connection)),
+                     serverTitle(plan, connection), markdownText(serverAddressText(connection)),
                      markdownCode(connection.user), QString::number(databases),
                      QString::number(kConnectionsPerPool),
                      pools > databases ? u", plus as many for the index data"_s : QString(),
@@ -164,18 +164,19 @@ QString databasesTable(const ClusterPlan &plan)
     QString table = u"\n| database | purpose | tables |\n| --- | --- | --- |\n"_s;
     for (const DatabaseConnection &connection : plan.connections) {
         for (const PlannedDatabase &database :
-             plannedDatabases(planForConnection(plan, connection))) {
+             plannedDatabases(planReducedToConnection(plan, connection))) {
             QString holds = database.purpose;
             if (plan.connections.size() > 1)
                 holds += u", on "_s + connection.host;
             if (database.user != connection.user && !connection.type->usesUserAsDatabase)
                 holds += u", user "_s + database.user;
             const QString maker = tableMaker(database.tables);
-            table += u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(holds),
-                                                 database.tables == TableCreationMethod::Product
-                                                     ? u"created by the server"_s
-                                                 : maker.isEmpty() ? u"from the pack's script"_s
-                                                                   : maker);
+            table +=
+                u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(holds),
+                                            database.tables == TableCreationMethod::CreatedAtRuntime
+                                                ? u"created by the server"_s
+                                            : maker.isEmpty() ? u"from the pack's script"_s
+                                                              : maker);
         }
     }
     return table;
@@ -283,7 +284,7 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
         "| `WSO2 Carbon started in N sec` | every node | the server has started |\n"
         "| `Started Spark CLIENT in the cluster` | analyzers | Spark can run scripts |\n"_s.arg(
             logOptions(plan), logFile(profile), markdownText(plan.cluster.domain),
-            plan.cluster.membership == Membership::Wka ? u"wka"_s : u"SCHEME"_s);
+            plan.cluster.membership == Membership::WellKnownAddresses ? u"wka"_s : u"SCHEME"_s);
     if (plan.nodesWith(Role::Receiver).size() > 1)
         text +=
             u"| `Became CEP HA Active Member`, `Became CEP HA Passive Member` | receivers | one "

@@ -107,16 +107,16 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     const ConfigValue localRegistryDatasource =
         lookUpRegistryJndiName(files, localRegistryDbConfigName);
     home.datasourceNamesByDatabase = {
-        {kLocalRegistryKey,
+        {kLocalRegistryJsonKey,
          localRegistryDatasource.exists ? localRegistryDatasource : localRegistryDbConfigName},
         {u"users"_s, files.value(u"users.dataSource"_s)},
         {u"metrics"_s, files.value(u"metrics.dataSource"_s)},
         {u"processedData"_s, files.value(u"store.processed.dataSource"_s)}};
-    for (const Mount &mount : QList{home.mountAt(kGovernanceMount)} + home.mounts) {
+    for (const Mount &mount : QList{home.mountAt(kGovernanceMountPath)} + home.mounts) {
         if (mount.dataSource.exists && !home.datasourceNamesByDatabase.contains(u"registry"_s))
             home.datasourceNamesByDatabase[u"registry"_s] = mount.dataSource;
     }
-    if (const ConfigValue configRegistryDatasource = home.mountAt(kConfigMount).dataSource;
+    if (const ConfigValue configRegistryDatasource = home.mountAt(kConfigMountPath).dataSource;
         configRegistryDatasource.exists &&
         configRegistryDatasource.text != home.datasourceNamesByDatabase.value(u"registry"_s).text)
         home.datasourceNamesByDatabase[u"configRegistry"_s] = configRegistryDatasource;
@@ -128,7 +128,7 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const DataSource *source =
             home.findDatasource(&DatasourceInfo::jndiName, sharedDatabase.jndiName);
-        if (source != nullptr && !sharedDatabase.productIdPrefixes.front().isEmpty() &&
+        if (source != nullptr && !sharedDatabase.restrictedToProductPrefixes.front().isEmpty() &&
             sharedDatabase.existsInProduct(profile.id))
             home.datasourceNamesByDatabase[sharedDatabase.key] = {source->jndiName, source->place,
                                                                   true};
@@ -196,18 +196,18 @@ void readEventProcessorMode(PackFiles &files, Home &home)
 /// database. Datasources that belong to none of these databases are stored as custom datasources.
 void collectDatasourceNames(Home &home)
 {
-    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
+    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryJsonKey);
     const auto rememberDatasourceName = [&](const QString &databaseKey, QLatin1StringView file) {
         const DataSource *source = home.datasourceForDatabase(databaseKey);
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
-            (source == localRegistryDatasource && databaseKey != kLocalRegistryKey))
+            (source == localRegistryDatasource && databaseKey != kLocalRegistryJsonKey))
             return;
         DatasourceInfo &info = home.names.sources[databaseKey] =
             static_cast<const DatasourceInfo &>(*source);
         if (info.file == file)
             info.file.clear();
     };
-    rememberDatasourceName(kLocalRegistryKey, "master-datasources.xml"_L1);
+    rememberDatasourceName(kLocalRegistryJsonKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
     const QList<DatasourceInfo> datasourcesOfKnownDatabases = home.names.sources.values();
@@ -226,8 +226,8 @@ void collectRegistryNames(Home &home)
         return mount.dataSource.exists && isUsableInXmlPath(mount.remoteInstanceId.text) &&
                isUsableInXmlPath(mount.dbConfig.text);
     };
-    const Mount governanceMount = home.mountAt(kGovernanceMount);
-    const Mount configMount = home.mountAt(kConfigMount);
+    const Mount governanceMount = home.mountAt(kGovernanceMountPath);
+    const Mount configMount = home.mountAt(kConfigMountPath);
     const bool hasSeparateConfigDatabase =
         governanceMount.dataSource.exists &&
         configMount.dataSource.text != governanceMount.dataSource.text;

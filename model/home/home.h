@@ -14,7 +14,7 @@ namespace das {
 struct DataSource : DatasourceInfo {
     /// The datasource's type attribute, such as "RDBMS", "HBASE" or "HDFS".
     QString type;
-    Place place;
+    FileLocation place;
     ConfigValue urlValue, userValue, driver;
     ConfigValue maxPoolSize; ///< The maximum number of open connections (maxActive).
 };

@@ -74,13 +74,14 @@ bool isUnanimous(const NodeValues &nodeValues)
            nodeIdsWithValue(nodeValues.first().value.text, nodeValues).size() == nodeValues.size();
 }
 
-void ImportState::addIssue(const HomeReading &home, const Place &place, const IssueDraft &draft)
+void ImportState::addIssue(const HomeReading &home, const FileLocation &place,
+                           const IssueDraft &draft)
 {
     issues.append({draft.id, draft.severity, home.nodeKey(), draft.message, draft.detail,
                    Fix{draft.fix}, place});
 }
 
-bool ImportState::hasIssueAt(const Place &place) const
+bool ImportState::hasIssueAt(const FileLocation &place) const
 {
     return secondaryIssuePlaces.contains(place) ||
            std::ranges::count(issues, place, &Issue::place) > 0;

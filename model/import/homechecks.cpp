@@ -70,10 +70,10 @@ void reportMissingDatasource(ImportState &state, const HomeReading &home,
 
 void checkDatasourceReferences(ImportState &state, const HomeReading &home)
 {
-    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryKey);
+    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryJsonKey);
     if (localRegistryDatasource == nullptr)
         reportMissingDatasource(state, home, Text::tr("its own registry"),
-                                home.datasourceNamesByDatabase[kLocalRegistryKey]);
+                                home.datasourceNamesByDatabase[kLocalRegistryJsonKey]);
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const ConfigValue name = home.datasourceNamesByDatabase.value(sharedDatabase.key);
         const DataSource *source = home.datasourceForDatabase(sharedDatabase.key);
@@ -139,11 +139,11 @@ void checkMount(ImportState &state, const HomeReading &home, const QString &path
 
 void checkMounts(ImportState &state, const HomeReading &home)
 {
-    checkMount(state, home, kGovernanceMount);
-    checkMount(state, home, kConfigMount);
+    checkMount(state, home, kGovernanceMountPath);
+    checkMount(state, home, kConfigMountPath);
     // A path that is mounted twice stops the registry from starting (facts: registry, duplicates).
     for (const Mount &mount : home.mounts) {
-        if (const Place firstMountPlace = home.mountAt(mount.path.text).path.place;
+        if (const FileLocation firstMountPlace = home.mountAt(mount.path.text).path.place;
             firstMountPlace != mount.path.place)
             state.addIssue(home, mount.path.place,
                            {u"import.mount.twice"_s,

@@ -46,7 +46,7 @@ TextMap datasourceFields(const DataSource &source)
 {
     const QString url = withoutUrlPassword(source.url);
     const DatabaseType &type =
-        databaseTypeOf(url) == nullptr ? defaultDatabaseType() : *databaseTypeOf(url);
+        databaseTypeOfUrl(url) == nullptr ? defaultDatabaseType() : *databaseTypeOfUrl(url);
     const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
     const bool isUrlParsed = parts.type != nullptr;
     const UrlTemplate urlTemplate = isUrlParsed ? UrlTemplate{{}, parts.database}
@@ -130,8 +130,8 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
     NodeValues embeddedDatasources;
     for (const HomeReading &home : std::as_const(state.homes)) {
         const DataSource *source = home.datasourceForDatabase(importedDatabase.key);
-        if (source == nullptr || (importedDatabase.key != kLocalRegistryKey &&
-                                  source == home.datasourceForDatabase(kLocalRegistryKey)))
+        if (source == nullptr || (importedDatabase.key != kLocalRegistryJsonKey &&
+                                  source == home.datasourceForDatabase(kLocalRegistryJsonKey)))
             continue;
         if (isEmbeddedUrl(source->url) && isDatabaseMandatory)
             embeddedDatasources.append({&home, {source->name, source->urlValue.place}});
@@ -162,7 +162,7 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
 void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatabase)
 {
     const QString planKeyPrefix = u"databases/%1/"_s.arg(importedDatabase.key);
-    const bool isLocalRegistry = importedDatabase.key == kLocalRegistryKey;
+    const bool isLocalRegistry = importedDatabase.key == kLocalRegistryJsonKey;
     const QString source = state.homes.first().names.sources.value(importedDatabase.key).name;
     bool allNodesUseSameServer = !importedDatabase.nodeValues.isEmpty();
     for (const DatasourceField &field : kDatasourceFields) {
@@ -227,7 +227,7 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &lo
     if (!localRegistry.serverValuesByField.isEmpty() || !isUnanimous(driverClassNames))
         return;
     const DataSource &source =
-        *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryKey);
+        *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryJsonKey);
     auto matchingConnection =
         std::ranges::find_if(plan.connections, [&source](const DatabaseConnection &connection) {
             return driverClassOf(connection, source.url) == source.driver.text;
@@ -235,7 +235,7 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &lo
     if (matchingConnection == plan.connections.end()) {
         matchingConnection = plan.connections.insert(
             matchingConnection, connectionForUrl(source.url, plan.connection()));
-        matchingConnection->name = kLocalRegistryKey;
+        matchingConnection->name = kLocalRegistryJsonKey;
         matchingConnection->driverClass = source.driver.text;
         matchingConnection->host = matchingConnection->url = QString();
     }
@@ -249,7 +249,7 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
 {
     ClusterPlan &plan = state.plan;
     NodePlan &node = plan.nodes[name.home->nodeIndex];
-    const DataSource &source = *name.home->datasourceForDatabase(kLocalRegistryKey);
+    const DataSource &source = *name.home->datasourceForDatabase(kLocalRegistryJsonKey);
     const QString url = withoutUrlPassword(source.url);
     node.database = name.value.text;
     state.sourcePlacesByPlanKey.insert(name.home->nodeKey() + u"/database"_s, name.value.place);
@@ -289,10 +289,10 @@ void importDatabases(ImportState &state)
         if (!sharedDatabase.isEventStoreDatabase ||
             plan.eventStore.kind == EventStoreKind::Database)
             importOneDatabase({sharedDatabase.key, &(plan.databases.*sharedDatabase.member)},
-                              sharedDatabase.mayBeEmbedded, sharedDatabase.isMandatory);
+                              sharedDatabase.mayBeEmbedded, sharedDatabase.isNeededByDefault);
     }
     const ImportedDatabase localRegistry =
-        importOneDatabase({kLocalRegistryKey, &plan.databases.local}, true, true);
+        importOneDatabase({kLocalRegistryJsonKey, &plan.databases.local}, true, true);
     // The connection with the most databases becomes the first connection of the plan.
     std::ranges::stable_sort(databasesOfEachServer, std::ranges::greater{},
                              &QList<ImportedDatabase>::size);

@@ -99,7 +99,7 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 void checkMemberList(ImportState &state, const HomeReading &home,
                      const QSet<QString> &importedEndpoints)
 {
-    const Place memberListPlace = home.settingValue(u"clustering.members"_s).place;
+    const FileLocation memberListPlace = home.settingValue(u"clustering.members"_s).place;
     QStringList unknownMemberEndpoints = home.names.members.keys();
     unknownMemberEndpoints.removeIf(
         [&importedEndpoints](const QString &member) { return importedEndpoints.contains(member); });
@@ -137,7 +137,7 @@ void importMembers(ImportState &state)
         std::ranges::any_of(state.homes, &Home::hasCustomMemberDiscovery) &&
         isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
     if (isCustomMembership || !state.tieBreakerServerEndpoint.isEmpty())
-        state.plan.cluster.membership = Membership::Keep;
+        state.plan.cluster.membership = Membership::KeepExisting;
     const auto wellKnownMemberRole = std::ranges::find_if(
         allRoles(), [&](Role role) { return isWellKnownMemberRole(role, state); });
     if (wellKnownMemberRole != allRoles().end())

@@ -18,8 +18,8 @@ void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeR
         if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const Place effectiveElementPlace = documentRoot.value(partialPath).place;
-        const Place ignoredElementPlace =
+        const FileLocation effectiveElementPlace = documentRoot.value(partialPath).place;
+        const FileLocation ignoredElementPlace =
             (effectiveElementPlace == matchingElements.first().place() ? matchingElements.last()
                                                                        : matchingElements.first())
                 .place();

@@ -64,21 +64,21 @@ struct ImportState : ImportedCluster {
     QList<HomeReading> homes = {};
     /// The file and line from which each value was imported. The key is the value's path in the
     /// plan, such as "databases/users/name".
-    QMap<QString, Place> sourcePlacesByPlanKey = {};
+    QMap<QString, FileLocation> sourcePlacesByPlanKey = {};
     /// Maps each reported mismatch between nodes to its index in `issues`, so that it is reported
     /// only once. The key is {issue ID, the node's value, the majority value, node ID}.
     QHash<QStringList, qsizetype> issueIndexByDifferingValue{};
     /// The file positions that an issue mentions in addition to its main position, as in
     /// "Also in carbon.xml, line 12".
-    QList<Place> secondaryIssuePlaces = {};
+    QList<FileLocation> secondaryIssuePlaces = {};
     /// The "host:port" of an extra server that joins the cluster only to provide a majority
     /// (quorum), and is therefore left out of the plan. Empty if there is none.
     QString tieBreakerServerEndpoint = {};
 
     /// Adds an issue for a node at the given file position.
-    void addIssue(const HomeReading &home, const Place &place, const IssueDraft &draft);
+    void addIssue(const HomeReading &home, const FileLocation &place, const IssueDraft &draft);
     /// Returns true if an issue already mentions this file position.
-    bool hasIssueAt(const Place &place) const;
+    bool hasIssueAt(const FileLocation &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
     NodeValues collectNodeValues(const QString &settingId) const;
     /// Returns the value that most nodes have, and adds an issue for each node that differs.

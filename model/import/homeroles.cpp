@@ -171,7 +171,7 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
         homes.last().declaredRoles)
         homes.last().roles |= Role::Dashboard;
     const bool hasOneRolePerNode = std::ranges::all_of(
-        homes, [](const HomeReading &home) { return rolesOf(home.roles).size() == 1; });
+        homes, [](const HomeReading &home) { return rolesAsList(home.roles).size() == 1; });
     return hasOneRolePerNode ? Pattern::FullyDistributed : Pattern::Custom;
 }
 

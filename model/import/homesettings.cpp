@@ -92,16 +92,17 @@ void inferImplicitPlanSettings(ImportState &state)
     if (const ConfigValue store = majorityValue(u"store.events.hbase"_s); store.exists)
         importValue(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
     const QString configMountTarget = majorityValue(u"registry.mount.config.target"_s).text;
-    if (configMountTarget != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())
+    if (configMountTarget != kConfigMountPath ||
+        !defaultConfigRegistryPath(state.plan.product).isEmpty())
         state.plan.registry.configPath = configMountTarget;
     const NodeValues mountKinds = state.collectNodeValues(u"registry.mount.governance.kind"_s) +
                                   state.collectNodeValues(u"registry.mount.config.kind"_s);
     if (isUnanimous(mountKinds) && mountKinds.first().value.text == "virtual"_L1)
-        state.plan.registry.mount = MountKind::Virtual;
+        state.plan.registry.mount = MountKind::HideExisting;
     NodeValues sparkMasterValues = state.collectNodeValues(u"spark.master"_s);
     for (NodeValue &nodeValue : sparkMasterValues)
         nodeValue.value.text =
-            isExternalSpark(nodeValue.value.text) ? nodeValue.value.text : QString();
+            isExternalSparkUrl(nodeValue.value.text) ? nodeValue.value.text : QString();
     importMajorityValue(state, u"spark/master"_s, sparkMasterValues, u"import.spark.external"_s,
                         Text::tr("the external Spark master"));
 }

@@ -66,7 +66,7 @@ void omitTieBreakerServer(ImportState &state)
         {u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
          Text::tr("%1 only counts for the quorum").arg(state.tieBreakerServerEndpoint),
          Text::tr("DAS Setup does not change this server or the member lists."),
-         Fix{Text::tr("Nothing to do")}, Place{tieBreaker->survey.path}});
+         Fix{Text::tr("Nothing to do")}, FileLocation{tieBreaker->survey.path}});
     state.homes.erase(tieBreaker);
 }
 
@@ -88,7 +88,7 @@ PackSurveys addNodes(ImportState &state)
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
         home.survey.path = home.path;
-        folderSurveys.homes.insert(node.filesPath(), home.survey);
+        folderSurveys.homes.insert(node.snapshotOrHomePath(), home.survey);
         state.sourcePlacesByPlanKey.insert(home.nodeKey() + u"/home"_s, {home.path});
         if (home.survey.editedFiles.isEmpty())
             state.addIssue(home, {home.path},

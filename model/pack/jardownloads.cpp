@@ -37,13 +37,14 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
     QProcess maven;
     maven.setWorkingDirectory(downloadFolder.path());
     maven.setProcessChannelMode(QProcess::MergedChannels);
-    maven.start(mavenPath, {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.artifact,
-                            u"-DoutputDirectory="_s + downloadFolder.path()});
+    maven.start(mavenPath,
+                {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.mavenCoordinates,
+                 u"-DoutputDirectory="_s + downloadFolder.path()});
     waitForExitOrCancel(maven, isCancelled);
     if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
         return readVerifiedJar(jar, downloadFolder.filePath(jar.name));
     return fail(Text::tr("Maven failed. To see why, run: %1")
-                    .arg(u"mvn dependency:get -Dartifact="_s + jar.artifact),
+                    .arg(u"mvn dependency:get -Dartifact="_s + jar.mavenCoordinates),
                 jar.name);
 }
 
@@ -53,7 +54,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
     QList<PackSurvey> inspectedPacks = packs.homes.values();
     const auto hasOtherFileSource = [&packs](const NodePlan &node) {
-        return packs.homes.contains(node.filesPath()) || !node.templateNodeId.isEmpty();
+        return packs.homes.contains(node.snapshotOrHomePath()) || !node.templateNodeId.isEmpty();
     };
     if (packs.source &&
         (inspectedPacks.isEmpty() || !std::ranges::all_of(plan.nodes, hasOtherFileSource)))
@@ -66,7 +67,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
         if (isMissingFromAnyPack([&](const PackSurvey &pack) {
                 return !pack.driverJarByDatabaseType.contains(connection.type->name);
             }))
-            jars.append(connection.type->download);
+            jars.append(connection.type->recommendedDriver);
     }
     if (plan.deploymentSync.kind != SyncKind::Svn)
         return jars;
@@ -108,7 +109,7 @@ void addJarToPlan(ClusterPlan &plan, const QString &path)
         if (connection.type->name == type->name && connection.driverJar.isEmpty() &&
             unsupportedJdbcScheme(plan, connection).isEmpty()) {
             connection.driverJar = path;
-            connection.driverClass = type->driverClasses.front();
+            connection.driverClass = type->driverClassNames.front();
         }
     }
 }

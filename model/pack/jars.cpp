@@ -84,7 +84,7 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
         // Some jars, such as the PostgreSQL driver, are accepted only in the exact version that
         // DAS Setup downloads, because other versions may need a newer Java.
         const bool isDownloadableVersion =
-            (type != nullptr && jar.name() == type->download.name) ||
+            (type != nullptr && jar.name() == type->recommendedDriver.name) ||
             std::ranges::find(kSvnKitMavenJars, jar.name(), &JarSource::name) !=
                 kSvnKitMavenJars.end();
         if ((jar.kind != JarKind::Other || isDownloadableVersion) && !paths.contains(path))

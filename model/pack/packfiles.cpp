@@ -46,7 +46,7 @@ ConfigValue findShellScriptValue(const PackDocument &document, const EditOp &op)
 
 } // namespace
 
-Place PackElement::place() const
+FileLocation PackElement::place() const
 {
     return {document->file,
             id < 0 ? 0 : document->lines.at(document->index.element(id).startTag.begin)};

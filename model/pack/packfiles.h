@@ -14,7 +14,7 @@ namespace das {
 struct ConfigValue {
     QString text = {};
     /// The file and line of the value. For a missing value, this is where it should be added.
-    Place place = {};
+    FileLocation place = {};
     /// True if the file contains the setting. Otherwise `text` is the product's default value.
     bool exists = false;
     /// The name under which Secure Vault, WSO2's encrypted password store, holds the value. If an
@@ -36,7 +36,7 @@ struct PackElement {
     const PackDocument *document = nullptr;
     int id = -1;
 
-    Place place() const;
+    FileLocation place() const;
     QList<PackElement> all(const QString &path) const;
     /// Returns the text or attribute at `path`. "@name" selects an attribute of this element.
     ConfigValue value(const QString &path) const;

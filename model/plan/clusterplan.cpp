@@ -25,7 +25,7 @@ std::optional<Role> roleNamed(QStringView name)
     return row == kRoleKeywords.end() ? std::nullopt : std::optional(row->value);
 }
 
-QList<Role> rolesOf(Roles roles)
+QList<Role> rolesAsList(Roles roles)
 {
     QList<Role> found = allRoles();
     found.removeIf([roles](Role role) { return !roles.testFlag(role); });
@@ -35,7 +35,7 @@ QList<Role> rolesOf(Roles roles)
 QStringList roleNames(Roles roles)
 {
     QStringList names;
-    for (const Role role : rolesOf(roles))
+    for (const Role role : rolesAsList(roles))
         names.append(roleName(role));
     return names;
 }
@@ -55,10 +55,10 @@ std::optional<Pattern> patternNamed(QStringView name)
 
 QList<NodePlan> ClusterPlan::nodesWith(Role role) const
 {
-    QList<NodePlan> found;
-    std::ranges::copy_if(nodes, std::back_inserter(found),
+    QList<NodePlan> nodesWithRole;
+    std::ranges::copy_if(nodes, std::back_inserter(nodesWithRole),
                          [role](const NodePlan &node) { return node.roles.testFlag(role); });
-    return found;
+    return nodesWithRole;
 }
 
 const DatabaseConnection &ClusterPlan::connectionOf(const Database &database) const
@@ -81,12 +81,12 @@ int heapSizeInMegabytes(const QString &heapSize)
     const QRegularExpressionMatch match = sizePattern.match(heapSize);
     const qint64 number = match.captured(1).toLongLong();
     const QString unit = match.captured(2).toLower();
-    constexpr qint64 kBinaryUnitFactor = 1024;
-    const qint64 size =
-        unit == u'g' ? number * kBinaryUnitFactor
-        : unit == u'm'
-            ? number
-            : number / (unit == u'k' ? kBinaryUnitFactor : kBinaryUnitFactor * kBinaryUnitFactor);
+    constexpr qint64 kUnitsPerLargerUnit = 1024;
+    const qint64 size = unit == u'g' ? number * kUnitsPerLargerUnit
+                        : unit == u'm'
+                            ? number
+                            : number / (unit == u'k' ? kUnitsPerLargerUnit
+                                                     : kUnitsPerLargerUnit * kUnitsPerLargerUnit);
     return size > std::numeric_limits<int>::max() ? 0 : int(size);
 }
 
@@ -109,7 +109,7 @@ bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
     return false;
 }
 
-bool isExternalSpark(const QString &master)
+bool isExternalSparkUrl(const QString &master)
 {
     return master.startsWith("spark://"_L1) || master.startsWith("mesos"_L1) ||
            master == "yarn-client"_L1;

@@ -17,8 +17,8 @@
 
 namespace das {
 
-/// A function that a node performs in the cluster. A node can have several roles
-/// (facts: clustering, roles).
+/// A task that a node performs in the cluster, such as receiving events. A node can have several
+/// roles (facts: clustering, roles).
 enum class Role : quint8 { Receiver = 1, Indexer = 2, Analyzer = 4, Dashboard = 8 };
 Q_DECLARE_FLAGS(Roles, Role)
 Q_DECLARE_OPERATORS_FOR_FLAGS(Roles)
@@ -30,7 +30,7 @@ QString roleName(Role role);
 /// Returns the role with the keyword `name`, or std::nullopt if there is no such role.
 std::optional<Role> roleNamed(QStringView name);
 /// Returns the roles that are set in `roles`, in the order of allRoles().
-QList<Role> rolesOf(Roles roles);
+QList<Role> rolesAsList(Roles roles);
 /// Returns the keywords of the roles that are set in `roles`, in the order of allRoles().
 QStringList roleNames(Roles roles);
 
@@ -43,11 +43,13 @@ std::optional<Pattern> patternNamed(QStringView name);
 
 enum class EventStoreKind : quint8 { HBase, Database };
 /// Selects what happens to a node's existing registry data when the shared registry is mounted over
-/// it: Replace discards the data, and Virtual only hides it (facts: registry, shared registry).
-enum class MountKind : quint8 { Replace, Virtual };
-/// Selects how nodes discover each other. Wka configures a list of well-known addresses; Keep
-/// leaves the membership scheme of each installation folder unchanged.
-enum class Membership : quint8 { Wka, Keep };
+/// it. The plan file calls the two choices "replace" and "virtual"
+/// (facts: registry, shared registry).
+enum class MountKind : quint8 { DiscardExisting, HideExisting };
+/// Selects how nodes discover each other. WellKnownAddresses writes a fixed list of members to
+/// contact into axis2.xml (WSO2's "wka" scheme). KeepExisting leaves the membership scheme of each
+/// installation folder unchanged.
+enum class Membership : quint8 { WellKnownAddresses, KeepExisting };
 /// Selects how deployed artifacts are synchronized between nodes: through Subversion or not at all.
 enum class SyncKind : quint8 { Svn, None };
 
@@ -73,10 +75,10 @@ inline constexpr std::array kEventStoreKeywords{
 inline constexpr std::array kSyncKindKeywords{Keyword{SyncKind::Svn, "svn"_L1},
                                               Keyword{SyncKind::None, "none"_L1}};
 
-inline constexpr std::array kMountKindKeywords{Keyword{MountKind::Replace, "replace"_L1},
-                                               Keyword{MountKind::Virtual, "virtual"_L1}};
-inline constexpr std::array kMembershipKeywords{Keyword{Membership::Wka, "wka"_L1},
-                                                Keyword{Membership::Keep, "keep"_L1}};
+inline constexpr std::array kMountKindKeywords{Keyword{MountKind::DiscardExisting, "replace"_L1},
+                                               Keyword{MountKind::HideExisting, "virtual"_L1}};
+inline constexpr std::array kMembershipKeywords{Keyword{Membership::WellKnownAddresses, "wka"_L1},
+                                                Keyword{Membership::KeepExisting, "keep"_L1}};
 
 /// Describes a database server and the database user that the nodes sign in with.
 struct DatabaseConnection {
@@ -137,11 +139,13 @@ struct Databases {
     Database registry;
     /// An optional separate database for the config registry, which is mounted at /_system/config.
     Database configRegistry;
+    /// The database for the JVM and server metrics that the nodes record.
     Database metrics;
+    /// The database for the results that Spark scripts compute from the events.
     Database processedData;
     /// The database for events. It is used only with EventStoreKind::Database.
     Database eventStore;
-    /// The usage statistics that API Manager displays. Only API Manager Analytics has them.
+    /// The database for API usage statistics. Only API Manager Analytics has it.
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
@@ -154,17 +158,17 @@ struct Databases {
 };
 
 /// Describes how the nodes mount the shared registry.
-struct RegistryPlan {
+struct RegistryMountPlan {
     /// The path in the shared registry database at which the nodes store their /_system/config
     /// tree.
     QString configPath;
     std::optional<MountKind> mount;
     QJsonObject unknownKeys;
 
-    bool operator==(const RegistryPlan &) const = default;
+    bool operator==(const RegistryMountPlan &) const = default;
 };
 
-/// The default ZooKeeper node under which HBase stores its state.
+/// The default path in ZooKeeper's data tree under which HBase stores its state.
 inline constexpr QLatin1StringView kDefaultZnodeParent{"/hbase"};
 
 struct EventStorePlan {
@@ -206,7 +210,7 @@ struct ClusterSettings {
     /// The role of the nodes that a starting node contacts to join the cluster (the well-known
     /// members in axis2.xml). If no role is set, each node contacts all other nodes.
     std::optional<Role> wellKnownMembers;
-    Membership membership = Membership::Wka;
+    Membership membership = Membership::WellKnownAddresses;
     /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
     bool secureVault = false;
     QJsonObject unknownKeys;
@@ -243,7 +247,8 @@ struct NodePlan {
     /// (facts: clustering, port).
     int port = 4000;
     int portOffset = 0;
-    /// The maximum Java heap size in -Xmx syntax, such as "4g". Empty keeps the launcher's value.
+    /// The maximum Java heap size in -Xmx syntax, such as "4g". If it is empty, the value in the
+    /// node's start script is kept.
     QString heapSize;
     QString hostName;
     QString managementHostName;
@@ -257,8 +262,8 @@ struct NodePlan {
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// The path of a file that contains a saved copy of the node's configuration files. If it is
-    /// set, a deployment modifies these files instead of those of the product pack.
+    /// The path of the node's snapshot, a single file in which its configuration files are saved.
+    /// If it is set, a deployment starts from the saved files instead of those of the product pack.
     QString snapshot;
     /// The ID of an existing node that serves as a template: a new node copies its configuration,
     /// keystores and jars. In the plan file, this setting is named "like".
@@ -267,7 +272,7 @@ struct NodePlan {
 
     /// Returns the path from which the node's configuration is read. This is the saved copy of its
     /// configuration files if there is one, and otherwise the installation folder.
-    const QString &filesPath() const { return snapshot.isEmpty() ? home : snapshot; }
+    const QString &snapshotOrHomePath() const { return snapshot.isEmpty() ? home : snapshot; }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
     bool operator==(const NodePlan &) const = default;
@@ -283,7 +288,7 @@ struct ClusterPlan {
     QString source;
     QList<DatabaseConnection> connections{DatabaseConnection()};
     Databases databases;
-    RegistryPlan registry;
+    RegistryMountPlan registry;
     EventStorePlan eventStore;
     QList<HostEntry> hosts;
     DeploymentSyncPlan deploymentSync;
@@ -321,7 +326,7 @@ bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns true if `master`, a value of carbon.spark.master, refers to an external Spark cluster
 /// (facts: spark, master setting).
-bool isExternalSpark(const QString &master);
+bool isExternalSparkUrl(const QString &master);
 
 /// Returns true if the file name in `path` identifies SVNKit packaged as a single OSGi bundle,
 /// rather than one of the plain jars of the public SVNKit release.

@@ -15,29 +15,29 @@ namespace {
 constexpr std::array kSharedDatabases{
     SharedDatabase{.key = "users"_L1,
                    .member = &Databases::users,
-                   .defaultName = "userdb"_L1,
+                   .defaultDatabaseName = "userdb"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Users and permissions"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the user store"),
                    .purpose = "users and permissions of all nodes"_L1},
     SharedDatabase{.key = "registry"_L1,
                    .member = &Databases::registry,
-                   .defaultName = "regdb"_L1,
+                   .defaultDatabaseName = "regdb"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Shared registry"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the mounted registry"),
                    .purpose = "registry that all nodes mount"_L1},
     SharedDatabase{.key = "configRegistry"_L1,
                    .member = &Databases::configRegistry,
-                   .defaultName = "configdb"_L1,
+                   .defaultDatabaseName = "configdb"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Shared configuration registry"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the mounted configuration registry"),
                    .purpose = "configuration registry that all nodes mount"_L1,
                    .datasourceName = "WSO2_CONFIG_REG"_L1,
                    .jndiName = "jdbc/WSO2_CONFIG_REG"_L1,
-                   .presence = Presence::IfSet,
-                   .isMandatory = false},
+                   .presence = KeyPresence::OmittedIfDefault,
+                   .isNeededByDefault = false},
     SharedDatabase{.key = "metrics"_L1,
                    .member = &Databases::metrics,
-                   .defaultName = "metrics"_L1,
+                   .defaultDatabaseName = "metrics"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Metrics"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the metrics"),
                    .purpose = "metrics of all nodes"_L1,
@@ -48,41 +48,41 @@ constexpr std::array kSharedDatabases{
                    .mayBeEmbedded = true},
     SharedDatabase{.key = "processedData"_L1,
                    .member = &Databases::processedData,
-                   .defaultName = "analytics_processed_data_store"_L1,
+                   .defaultDatabaseName = "analytics_processed_data_store"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Processed data"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the processed data"),
                    .purpose = "processed data"_L1,
-                   .tables = TableCreationMethod::Product,
+                   .tables = TableCreationMethod::CreatedAtRuntime,
                    .datasourceFile = "analytics-datasources.xml"_L1,
                    .datasourceName = "WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB"_L1},
     SharedDatabase{.key = "eventStore"_L1,
                    .member = &Databases::eventStore,
-                   .defaultName = "analytics_event_store"_L1,
+                   .defaultDatabaseName = "analytics_event_store"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Events"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the event store"),
                    .purpose = "events"_L1,
-                   .tables = TableCreationMethod::Product,
+                   .tables = TableCreationMethod::CreatedAtRuntime,
                    .datasourceFile = "analytics-datasources.xml"_L1,
                    .datasourceName = "WSO2_ANALYTICS_EVENT_STORE_DB"_L1,
-                   .presence = Presence::IfSet,
+                   .presence = KeyPresence::OmittedIfDefault,
                    .isEventStoreDatabase = true},
     // API Manager looks up the statistics datasource by this JNDI name
     // (facts: clients, statistics).
     SharedDatabase{.key = "statistics"_L1,
                    .member = &Databases::statistics,
-                   .defaultName = "statdb"_L1,
+                   .defaultDatabaseName = "statdb"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Statistics of API Manager"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the statistics of API Manager"),
                    .purpose = "statistics that API Manager reads"_L1,
-                   .tables = TableCreationMethod::SparkScripts,
+                   .tables = TableCreationMethod::ScheduledSparkScripts,
                    .datasourceFile = "stats-datasources.xml"_L1,
                    .datasourceName = "WSO2AM_STATS_DB"_L1,
                    .jndiName = "jdbc/WSO2AM_STATS_DB"_L1,
-                   .presence = Presence::IfSet,
-                   .productIdPrefixes = {"wso2am-analytics-"_L1}},
+                   .presence = KeyPresence::OmittedIfDefault,
+                   .restrictedToProductPrefixes = {"wso2am-analytics-"_L1}},
     SharedDatabase{.key = "geolocation"_L1,
                    .member = &Databases::geolocation,
-                   .defaultName = "geolocationdb"_L1,
+                   .defaultDatabaseName = "geolocationdb"_L1,
                    .title = QT_TRANSLATE_NOOP("das", "Locations of IP addresses"),
                    .nameInMessages = QT_TRANSLATE_NOOP("das", "the locations of IP addresses"),
                    .purpose = "places of IP addresses"_L1,
@@ -90,10 +90,10 @@ constexpr std::array kSharedDatabases{
                    .datasourceFile = "geolocation-datasources.xml"_L1,
                    .datasourceName = "GEO_LOCATION_DATA"_L1,
                    .jndiName = "jdbc/GEO_LOCATION_DATA"_L1,
-                   .presence = Presence::IfSet,
-                   .isMandatory = false,
+                   .presence = KeyPresence::OmittedIfDefault,
+                   .isNeededByDefault = false,
                    .mayBeEmbedded = true,
-                   .productIdPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
+                   .restrictedToProductPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
 };
 
 /// Returns true if `connection` has the same host, port and user as the plan's first connection.
@@ -114,8 +114,8 @@ std::span<const SharedDatabase> sharedDatabases()
 
 bool SharedDatabase::existsInProduct(const QString &product) const
 {
-    return productIdPrefixes.front().isEmpty() ||
-           std::ranges::any_of(productIdPrefixes, [&product](QLatin1StringView prefix) {
+    return restrictedToProductPrefixes.front().isEmpty() ||
+           std::ranges::any_of(restrictedToProductPrefixes, [&product](QLatin1StringView prefix) {
                return !prefix.isEmpty() && product.startsWith(prefix);
            });
 }
@@ -126,7 +126,7 @@ bool SharedDatabase::isNeededBy(const ClusterPlan &plan) const
     if (!existsInProduct(plan.product) ||
         (isEventStoreDatabase && plan.eventStore.kind != EventStoreKind::Database))
         return false;
-    return !database.isEmbedded && (isMandatory || database != Database());
+    return !database.isEmbedded && (isNeededByDefault || database != Database());
 }
 
 QString SharedDatabase::namePlanKey() const
@@ -144,7 +144,7 @@ QString connectionPlanKey(QLatin1StringView settingKey)
     return u"connections/*/"_s + settingKey;
 }
 
-QString withConnectionWildcard(const ClusterPlan &plan, const QString &key)
+QString withFirstConnectionWildcarded(const ClusterPlan &plan, const QString &key)
 {
     const QString first = connectionPlanKey(plan.connection(), {});
     return key.startsWith(first) ? connectionPlanKey({}) + key.sliced(first.size()) : key;
@@ -178,31 +178,31 @@ QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node)
     return jdbcUrl(plan, localRegistryDatabase(plan, node));
 }
 
-ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
+ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    ClusterPlan reducedPlan = plan;
+    ClusterPlan singleServerPlan = plan;
     const auto usesDifferentConnection = [&](const Database &database) {
         return plan.connectionOf(database).name != connection.name;
     };
     for (const SharedDatabase &sharedDatabase : kSharedDatabases) {
         if (usesDifferentConnection(plan.databases.*sharedDatabase.member))
-            reducedPlan.databases.*sharedDatabase.member = {.isEmbedded = true};
+            singleServerPlan.databases.*sharedDatabase.member = {.isEmbedded = true};
     }
     const bool localRegistriesUseConnection = !usesDifferentConnection(plan.databases.local);
     bool serverHasAnyLocalRegistry = localRegistriesUseConnection;
-    for (NodePlan &node : reducedPlan.nodes) {
-        const bool isRegistryOnServer =
+    for (NodePlan &node : singleServerPlan.nodes) {
+        const bool serverHostsLocalRegistry =
             node.databaseUrl.isEmpty()
                 ? localRegistriesUseConnection
                 : isSameServer(connectionForUrl(node.databaseUrl, connection), connection);
-        serverHasAnyLocalRegistry |= isRegistryOnServer;
-        if (!isRegistryOnServer)
+        serverHasAnyLocalRegistry |= serverHostsLocalRegistry;
+        if (!serverHostsLocalRegistry)
             node.database.clear();
     }
     if (!serverHasAnyLocalRegistry)
-        reducedPlan.databases.local = {.isEmbedded = true};
-    reducedPlan.connections = {connection};
-    return reducedPlan;
+        singleServerPlan.databases.local = {.isEmbedded = true};
+    singleServerPlan.connections = {connection};
+    return singleServerPlan;
 }
 
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection)
@@ -285,7 +285,7 @@ QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node)
     return databaseUserOf(plan, localRegistryDatabase(plan, node));
 }
 
-QString defaultConfigPath(const QString &product)
+QString defaultConfigRegistryPath(const QString &product)
 {
     return product.contains("-analytics-"_L1) ? u"/_system/analytics_config"_s : QString();
 }
@@ -305,16 +305,16 @@ QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
     const QString id = plan.nodes[nodeIndex].id;
     const QString nodeName =
         id.trimmed().isEmpty() ? u"node"_s + QString::number(nodeIndex + 1) : id;
-    const QString baseName =
+    const QString nameWithoutSuffix =
         (u"das"_s + QString(nodeName).remove(invalidCharacters)).left(kMaxBaseNameLength);
     QStringList takenDatabaseNames = sharedDatabaseNames(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         if (i != nodeIndex)
             takenDatabaseNames.append(plan.nodes[i].database);
     }
-    QString name = baseName;
+    QString name = nameWithoutSuffix;
     for (int number = 2; takenDatabaseNames.contains(name); ++number)
-        name = baseName + u'_' + QString::number(number);
+        name = nameWithoutSuffix + u'_' + QString::number(number);
     return name;
 }
 

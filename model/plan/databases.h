@@ -13,30 +13,32 @@ namespace das {
 
 /// The JSON key in the plan file for the local registry, the database that each node has for
 /// itself.
-inline const QString kLocalRegistryKey = u"local"_s;
-/// The registry paths at which every node mounts the shared registry
+inline const QString kLocalRegistryJsonKey = u"local"_s;
+/// The registry path at which every node mounts the shared governance registry
 /// (facts: registry, shared registry).
-inline const QString kGovernanceMount = u"/_system/governance"_s;
-inline const QString kConfigMount = u"/_system/config"_s;
+inline const QString kGovernanceMountPath = u"/_system/governance"_s;
+/// The registry path at which every node mounts the shared config registry.
+inline const QString kConfigMountPath = u"/_system/config"_s;
 
 /// Specifies how the tables of a database are created (facts: databases, tables).
 enum class TableCreationMethod : quint8 {
-    ServerScript,  ///< An SQL script in the server's dbscripts/ folder creates the tables.
-    MetricsScript, ///< An SQL script in dbscripts/metrics/ creates the tables.
-    Product,       ///< The running server creates the tables automatically.
+    ServerScript,     ///< An SQL script in the product's dbscripts/ folder creates the tables.
+    MetricsScript,    ///< An SQL script in dbscripts/metrics/ creates the tables.
+    CreatedAtRuntime, ///< The WSO2 server creates the tables while it runs.
     /// The product's Spark scripts create the tables a few minutes after the server starts
     /// (facts: clients, statistics).
-    SparkScripts,
+    ScheduledSparkScripts,
     Manual, ///< The administrator loads the tables and their rows manually.
 };
 
 /// Specifies whether a key must be present in the plan file.
-enum class Presence : quint8 {
+enum class KeyPresence : quint8 {
     Required,
     Optional,
-    IfSet, ///< The key is optional, and is written only if its value differs from the default.
-    /// The key is required if the plan uses the feature that it configures: HBase as the event
-    /// store, or Subversion for synchronizing artifacts. Otherwise it is optional.
+    OmittedIfDefault, ///< The key is optional, and is written only if its value differs from the
+                      ///< default.
+    /// The key is required only if its section is in use: "eventStore" with HBase, or
+    /// "deploymentSync" with Subversion.
     RequiredForHBaseOrSvn,
 };
 
@@ -51,7 +53,7 @@ struct SharedDatabase {
     QLatin1StringView key;
     Database Databases::*member;
     /// The database name that WSO2's guides use, such as "regdb".
-    QLatin1StringView defaultName;
+    QLatin1StringView defaultDatabaseName;
     /// The untranslated title for the user interface, such as "Shared registry".
     const char *title;
     /// The untranslated name for use inside a message, such as "the mounted registry".
@@ -65,16 +67,16 @@ struct SharedDatabase {
     /// The default name of the datasource. Empty if the name depends on the product version.
     QLatin1StringView datasourceName = {};
     QLatin1StringView jndiName = {};
-    Presence presence = Presence::Required;
+    KeyPresence presence = KeyPresence::Required;
     /// False for an optional database, which is used only if the plan configures it.
-    bool isMandatory = true;
+    bool isNeededByDefault = true;
     /// True for the database that stores events. It is not used if the events are stored in HBase.
     bool isEventStoreDatabase = false;
     /// True if each node of a cluster may keep this database in its own embedded H2 file.
     bool mayBeEmbedded = false;
-    /// Restricts the database to products whose ID starts with one of these prefixes. If both are
-    /// empty, every product has the database.
-    std::array<QLatin1StringView, 2> productIdPrefixes = {};
+    /// Restricts the database to products whose ID starts with one of these prefixes. If no prefix
+    /// is set, every product has the database.
+    std::array<QLatin1StringView, 2> restrictedToProductPrefixes = {};
 
     /// Returns true if the product with the ID `product` has this database.
     bool existsInProduct(const QString &product) const;
@@ -94,7 +96,7 @@ QString connectionPlanKey(const DatabaseConnection &connection, QLatin1StringVie
 QString connectionPlanKey(QLatin1StringView settingKey);
 /// Replaces the name of the plan's first connection in `key` with "*". For example,
 /// "connections/main/port" becomes "connections/*/port". Returns any other key unchanged.
-QString withConnectionWildcard(const ClusterPlan &plan, const QString &key);
+QString withFirstConnectionWildcarded(const ClusterPlan &plan, const QString &key);
 
 /// Returns the settings of the node's own registry database. Values that the node does not set are
 /// taken from the defaults in Databases::local.
@@ -103,9 +105,10 @@ Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
 /// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
-/// Returns a copy of the plan that is reduced to one database server, the server of `connection`.
-/// All other connections are removed, and their databases are marked as embedded or left unnamed.
-ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
+/// Returns a copy of the plan that has `connection` as its only connection. Shared databases on
+/// other servers are marked as embedded. A node whose local registry is on another server gets an
+/// empty database name.
+ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// Returns the password of the connection's database user, or std::nullopt if it is unknown. If the
@@ -113,8 +116,9 @@ QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connecti
 /// password is the default.
 std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Secrets &secrets,
                                               const DatabaseConnection &connection);
-/// Returns a copy of `secrets` in which the password of `connection` is the main database password.
-/// Use it together with planForConnection(), which makes `connection` the main connection.
+/// Returns a copy of `secrets` that stores the password of `connection` under
+/// kDatabasePasswordName. Use it with planReducedToConnection(), which makes `connection` the
+/// plan's first connection.
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
@@ -131,18 +135,19 @@ QString planKeyForPassword(const QString &passwordName);
 /// Returns the name of the database. On Oracle, an empty name defaults to the database user,
 /// because Oracle keeps each user's tables in a schema of the same name.
 QString databaseNameOf(const ClusterPlan &plan, const Database &database);
-/// Returns the user that signs in to `database`. If the database has no user of its own, returns
-/// the connection's user, or on Oracle the database name if there is one.
+/// Returns the user that signs in to `database`: its own user if it has one, and otherwise the
+/// connection's user. On Oracle, a non-empty database name takes precedence over the connection's
+/// user, because it names a user (schema).
 QString databaseUserOf(const ClusterPlan &plan, const Database &database);
 /// Returns the database user for the node's local registry.
 QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node);
 
-/// Returns the default location of the config registry within the shared registry database. Returns
-/// an empty string if the product uses the standard location, /_system/config.
+/// Returns the path in the shared registry database that a new plan for `product` uses for its
+/// config registry. An empty string stands for /_system/config.
 ///
-/// Analytics add-ons, such as API Manager Analytics, get a separate location so that they do not
+/// Analytics add-ons, such as API Manager Analytics, get a separate path so that they do not
 /// overwrite the configuration of their main product (facts: registry, config registry).
-QString defaultConfigPath(const QString &product);
+QString defaultConfigRegistryPath(const QString &product);
 
 /// Returns the database name for each entry of sharedDatabases(), including unused databases.
 QStringList sharedDatabaseNames(const ClusterPlan &plan);

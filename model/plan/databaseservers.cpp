@@ -17,11 +17,10 @@ struct DatabaseWithUrl {
 
 /// A copy of a plan in which every database server has a connection, even if the original plan
 /// mentions the server only in a JDBC URL.
-struct PlanWithUrlConnections {
+struct PlanWithAllConnections {
     ClusterPlan plan;
-    /// For each connection that was added to the plan, the database whose JDBC URL it was created
-    /// from.
-    QList<DatabaseWithUrl> databasesOfAddedConnections;
+    /// The databases whose JDBC URLs required a new connection, in the order of those connections.
+    QList<DatabaseWithUrl> databasesNeedingNewConnection;
 
     /// Returns the name of the plan's connection to the database server in `url`.
     ///
@@ -38,8 +37,8 @@ struct PlanWithUrlConnections {
             });
         if (existingConnection != plan.connections.end())
             return existingConnection->name;
-        // If `baseConnection` does not name a server yet, reuse it for the server in `url` instead
-        // of adding a connection.
+        // If `baseConnection` has neither a host nor a URL, fill it in from `url` instead of adding
+        // a connection.
         const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
@@ -49,7 +48,7 @@ struct PlanWithUrlConnections {
             name += "-url"_L1;
         server.name = name;
         plan.connections.append(server);
-        databasesOfAddedConnections.append(databaseWithUrl);
+        databasesNeedingNewConnection.append(databaseWithUrl);
         return name;
     }
 };
@@ -63,10 +62,10 @@ QString databaseNameInUrl(const QString &url, const QString &fallback)
     return name.isEmpty() ? fallback : name;
 }
 
-PlanWithUrlConnections addConnectionsForUrls(const ClusterPlan &plan)
+PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
 {
-    PlanWithUrlConnections extendedPlan{plan, {}};
-    for (DatabaseConnection &connection : extendedPlan.plan.connections) {
+    PlanWithAllConnections withAllConnections{plan, {}};
+    for (DatabaseConnection &connection : withAllConnections.plan.connections) {
         if (!connection.url.isEmpty())
             connection = connectionForUrl(connection.url, connection);
     }
@@ -75,32 +74,32 @@ PlanWithUrlConnections addConnectionsForUrls(const ClusterPlan &plan)
         if (originalDatabase.url.isEmpty() || !sharedDatabase.isNeededBy(plan))
             continue;
         const QString url = jdbcUrl(plan, originalDatabase);
-        Database &database = extendedPlan.plan.databases.*sharedDatabase.member;
+        Database &database = withAllConnections.plan.databases.*sharedDatabase.member;
         database.user = databaseUserOf(plan, originalDatabase);
-        database.connection = extendedPlan.findOrAddConnection(
+        database.connection = withAllConnections.findOrAddConnection(
             url, sharedDatabase.key, {sharedDatabase.key, originalDatabase},
             plan.connectionOf(originalDatabase));
         database.name = databaseNameInUrl(url, originalDatabase.name);
         database.url.clear();
     }
     const Database &local = plan.databases.local;
-    extendedPlan.plan.databases.local.url.clear();
+    withAllConnections.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
         if (node.databaseUrl.isEmpty() && local.url.isEmpty())
             continue;
         const QString url = jdbcUrl(plan, node);
-        extendedPlan.findOrAddConnection(url, u"local-"_s + node.id,
-                                         {u"local"_s, localRegistryDatabase(plan, node)},
-                                         plan.connectionOf(local));
-        extendedPlan.plan.nodes[i].databaseUrl = url;
-        extendedPlan.plan.nodes[i].database = databaseNameInUrl(url, node.database);
+        withAllConnections.findOrAddConnection(url, u"local-"_s + node.id,
+                                               {u"local"_s, localRegistryDatabase(plan, node)},
+                                               plan.connectionOf(local));
+        withAllConnections.plan.nodes[i].databaseUrl = url;
+        withAllConnections.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
-    return extendedPlan;
+    return withAllConnections;
 }
 
-/// Sets the user and password of `server` to those of the database `databaseWithUrl`. This is
-/// needed for a server that the plan mentions only in that database's JDBC URL.
+/// Sets the user and password of `server` to those of the database `databaseWithUrl`. A server that
+/// appears only in a JDBC URL has no connection in `plan` that could supply them.
 void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databaseWithUrl,
                           DatabaseServer &server)
 {
@@ -119,29 +118,29 @@ void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databa
 
 ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 {
-    return addConnectionsForUrls(plan).plan;
+    return planWithAllConnections(plan).plan;
 }
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [extendedPlan, databasesOfAddedConnections] = addConnectionsForUrls(plan);
-    // addConnectionsForUrls() has cleared the databases' JDBC URLs. Restore them, because the nodes
-    // connect with exactly these URLs.
+    auto [withAllConnections, databasesNeedingNewConnection] = planWithAllConnections(plan);
+    // planWithAllConnections() has cleared the databases' JDBC URLs. Restore them, because the
+    // nodes connect with exactly these URLs.
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        (extendedPlan.databases.*sharedDatabase.member).url =
+        (withAllConnections.databases.*sharedDatabase.member).url =
             (plan.databases.*sharedDatabase.member).url;
     QList<DatabaseServer> servers;
-    for (qsizetype i = 0; i < extendedPlan.connections.size(); ++i) {
-        DatabaseConnection connection = extendedPlan.connections.at(i);
+    for (qsizetype i = 0; i < withAllConnections.connections.size(); ++i) {
+        DatabaseConnection connection = withAllConnections.connections.at(i);
         if (const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url))
             connection.urlOptions = parts->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({planForConnection(extendedPlan, connection), secrets});
+        servers.append({planReducedToConnection(withAllConnections, connection), secrets});
         if (i < plan.connections.size())
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
-            assignUrlCredentials(plan, databasesOfAddedConnections[i - plan.connections.size()],
+            assignUrlCredentials(plan, databasesNeedingNewConnection[i - plan.connections.size()],
                                  servers.last());
     }
     return servers;
@@ -170,7 +169,7 @@ QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     return unsupportedJdbcScheme(plan, connection).isEmpty()
-               ? QString(connection.type->driverName)
+               ? QString(connection.type->driverDisplayName)
                : serverTitle(plan, connection) + " JDBC"_L1;
 }
 
@@ -192,7 +191,7 @@ QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
     return connections;
 }
 
-QString serverLocation(const DatabaseConnection &connection)
+QString serverAddressText(const DatabaseConnection &connection)
 {
     return connection.host.isEmpty() && !connection.url.isEmpty()
                ? connection.url

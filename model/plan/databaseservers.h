@@ -21,7 +21,7 @@ struct DatabaseServer {
 /// Returns all database servers that the plan uses, each with its passwords.
 ///
 /// A server that appears only in the JDBC URL of a database gets the password of that database's
-/// user, so that it never receives another user's password.
+/// user. If that password is unknown, the server gets no password.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
 /// Returns "jdbc:db2" or "jdbc:h2" if the shared databases of the connection all use DB2 or H2,
@@ -41,6 +41,6 @@ QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan);
 
 /// Returns the server's location for display, such as "db1, port 3306". Returns the JDBC URL if the
 /// connection has a URL but no host.
-QString serverLocation(const DatabaseConnection &connection);
+QString serverAddressText(const DatabaseConnection &connection);
 
 } // namespace das

@@ -14,11 +14,11 @@ namespace das {
 namespace {
 
 QString mySqlClientCommand(const DatabaseConnection &connection, const QString &database,
-                           const QString &script, bool allowsZeroDates)
+                           const QString &script, bool disablesStrictMode)
 {
     const DatabaseHost host = hostsOf(connection).first();
     return u"mysql %1-h %2 -P %3 -u %4 -p %5< %6\n"_s.arg(
-        allowsZeroDates ? u"--init-command=\"SET SESSION sql_mode=''\" "_s : QString(),
+        disablesStrictMode ? u"--init-command=\"SET SESSION sql_mode=''\" "_s : QString(),
         shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
         database.isEmpty() ? QString() : shellQuoted(database) + u' ', script);
 }
@@ -32,7 +32,7 @@ QString postgreSqlSchemaOf(const DatabaseConnection &connection)
 }
 
 QString postgreSqlClientCommand(const DatabaseConnection &connection, const QString &database,
-                                const QString &script, bool /*allowsZeroDates*/)
+                                const QString &script, bool /*disablesStrictMode*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString schema = database.isEmpty() ? QString() : postgreSqlSchemaOf(connection);
@@ -47,22 +47,23 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
 /// Returns the shell command that runs `script` with Oracle's SQL*Plus client. WSO2's Oracle
 /// scripts need SQL*Plus because they end their statements with a slash.
 QString oracleClientCommand(const DatabaseConnection &connection, const QString &user,
-                            const QString &script, bool /*allowsZeroDates*/)
+                            const QString &script, bool /*disablesStrictMode*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
     // Without a service name or SID, connect to the part of the JDBC URL after "@". SQL*Plus
     // accepts the same tnsnames.ora aliases and connect descriptors as the JDBC driver.
-    const QString connectTarget =
+    const QString oracleConnectIdentifier =
         service.isEmpty() && !connection.url.isEmpty()
             ? connection.url.section(u'@', 1)
             : u"//%1:%2/%3"_s.arg(host.name, QString::number(host.port), service);
     return u"sqlplus %1 @%2\n"_s.arg(
-        shellQuoted((user.isEmpty() ? u"system"_s : user) + u'@' + connectTarget), script);
+        shellQuoted((user.isEmpty() ? u"system"_s : user) + u'@' + oracleConnectIdentifier),
+        script);
 }
 
 QString sqlServerClientCommand(const DatabaseConnection &connection, const QString &database,
-                               const QString &script, bool /*allowsZeroDates*/)
+                               const QString &script, bool /*disablesStrictMode*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString portOrInstance = connection.instance.isEmpty() ? u',' + QString::number(host.port)
@@ -73,22 +74,22 @@ QString sqlServerClientCommand(const DatabaseConnection &connection, const QStri
 }
 
 QString mySqlCreationSql(const DatabaseConnection &connection, const QString &database,
-                         bool isLatin1)
+                         bool usesLatin1Charset)
 {
     return u"CREATE DATABASE IF NOT EXISTS %1%2;\n"_s.arg(
         quotedIdentifier(*connection.type, database),
-        isLatin1 ? u" CHARACTER SET latin1"_s
-                 : u" /*!50700 CHARACTER SET utf8 */ /*M!100200 CHARACTER SET utf8 */"_s);
+        usesLatin1Charset ? u" CHARACTER SET latin1"_s
+                          : u" /*!50700 CHARACTER SET utf8 */ /*M!100200 CHARACTER SET utf8 */"_s);
 }
 
-/// Returns `name` quoted and escaped as an SQL string literal.
-QString quotedSqlString(const QString &name)
+/// Returns `text` quoted and escaped as an SQL string literal.
+QString quotedSqlString(const QString &text)
 {
-    return u'\'' + QString(name).replace(u'\'', u"''"_s) + u'\'';
+    return u'\'' + QString(text).replace(u'\'', u"''"_s) + u'\'';
 }
 
 QString postgreSqlCreationSql(const DatabaseConnection &connection, const QString &database,
-                              bool /*isLatin1*/)
+                              bool /*usesLatin1Charset*/)
 {
     const QString statement =
         u"CREATE DATABASE %1 OWNER %2"_s.arg(quotedIdentifier(*connection.type, database),
@@ -103,10 +104,11 @@ QString postgreSqlCreationSql(const DatabaseConnection &connection, const QStrin
     return sql;
 }
 
-/// Returns the SQL*Plus statements that create an Oracle user. A name that needs quotes is
-/// converted to upper case, because Oracle looks up user names in upper case at sign-in.
+/// Returns the SQL*Plus statements that create an Oracle user. Oracle looks up user names in upper
+/// case at sign-in, but converts only unquoted names itself. A name that needs quotes is therefore
+/// converted here.
 QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
-                          bool /*isLatin1*/)
+                          bool /*usesLatin1Charset*/)
 {
     static const QRegularExpression plainIdentifierPattern(u"\\A[A-Za-z][A-Za-z0-9_$#]*\\z"_s);
     const QString name = plainIdentifierPattern.match(user).hasMatch()
@@ -121,7 +123,7 @@ QString oracleCreationSql(const DatabaseConnection &connection, const QString &u
 /// Returns the statements that create a SQL Server database. They enable snapshot isolation, so
 /// that the nodes can read without locks while other nodes write.
 QString sqlServerCreationSql(const DatabaseConnection &connection, const QString &database,
-                             bool /*isLatin1*/)
+                             bool /*usesLatin1Charset*/)
 {
     const QString name = quotedIdentifier(*connection.type, database);
     const QString user = quotedIdentifier(*connection.type, connection.user);
@@ -291,12 +293,12 @@ bool isMySql(const DatabaseType &type)
     return type.name == defaultDatabaseType().name;
 }
 
-void changeServerType(DatabaseConnection &connection, const DatabaseType &type)
+void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type)
 {
     connection.type = &type;
     connection.port = type.port;
     connection.urlOptions = type.defaultUrlOptions;
-    connection.driverClass = type.driverClasses.front();
+    connection.driverClass = type.driverClassNames.front();
     connection.driverJar.clear();
     connection.url.clear();
 }
@@ -306,9 +308,9 @@ QList<DatabaseHost> hostsOf(const DatabaseConnection &connection)
     QList<DatabaseHost> hosts;
     for (const QString &entry : effectiveHost(connection).split(u',')) {
         const QString text = entry.trimmed();
-        const bool hasPort = text.count(u':') == 1; // An IPv6 address has several colons.
-        hosts.append({hasPort ? text.section(u':', 0, 0) : text,
-                      hasPort ? text.section(u':', 1).toInt() : connection.port});
+        const bool entryHasPort = text.count(u':') == 1; // An IPv6 address has several colons.
+        hosts.append({entryHasPort ? text.section(u':', 0, 0) : text,
+                      entryHasPort ? text.section(u':', 1).toInt() : connection.port});
     }
     return hosts;
 }
@@ -321,7 +323,7 @@ QString jdbcUrl(const DatabaseConnection &connection, const QString &database)
 
 QString quotedIdentifier(const DatabaseType &type, const QString &name)
 {
-    const auto [begin, end] = type.quotes;
+    const auto [begin, end] = type.identifierQuotes;
     return begin + QString(name).replace(end, QString(2, end)) + end;
 }
 

@@ -46,7 +46,7 @@ struct DatabaseHost {
 };
 /// Changes the server type of `connection`. Resets its port, URL parameters and driver class to the
 /// defaults of `type`, and clears its driver jar and JDBC URL.
-void changeServerType(DatabaseConnection &connection, const DatabaseType &type);
+void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type);
 /// Returns the connection's host, or the hosts in its JDBC URL if the host is not set. Returns an
 /// empty string if the URL contains no host, as with an alias from Oracle's tnsnames.ora.
 QString effectiveHost(const DatabaseConnection &connection);
@@ -61,20 +61,21 @@ struct StrictModeWorkaround {
     QLatin1StringView script;
     /// The server versions that reject the date 0000-00-00, as untranslated text for messages, such
     /// as "MySQL 5.7 or newer".
-    const char *strictServerVersions;
+    const char *versionsRejectingZeroDates;
     /// The server versions that accept the date 0000-00-00, as untranslated text for messages, such
     /// as "MySQL 5.6".
-    const char *lenientServerVersions;
+    const char *versionsAcceptingZeroDates;
     /// The text of an SQL comment that tells the administrator which script to run on which MySQL
     /// version. The placeholders {newer} and {older} are replaced with the script paths.
-    QLatin1StringView scriptChoiceComment;
+    QLatin1StringView scriptPerVersionComment;
     /// The text of an SQL comment that tells the administrator to turn off MySQL's strict mode. It
-    /// is used if the product pack has no script for that mode. {older} is replaced with the script
-    /// path.
-    QLatin1StringView disableStrictModeComment;
-    /// A shell snippet that selects a command by server version. The arguments are %1 host, %2
-    /// port, %3 user, %4 the command for older servers and %5 the command for newer servers.
-    QLatin1StringView shellSwitchByServerVersion;
+    /// is used if the product pack has no script that works in strict mode. {older} is replaced
+    /// with the script path.
+    QLatin1StringView strictModeOffComment;
+    /// A shell `case` statement that queries the server's version and runs one of two commands.
+    /// Fill it in with QString::arg(): %1 host, %2 port, %3 user, %4 the command for MySQL up to
+    /// 5.6 and MariaDB, and %5 the command for newer MySQL servers.
+    QLatin1StringView versionCaseStatementTemplate;
 };
 
 /// Describes where to download a jar that the product packs do not include.
@@ -82,7 +83,7 @@ struct JarSource {
     /// The file name of the jar.
     QLatin1StringView name;
     /// The Maven coordinates as "group:name:version". Empty if the jar is not available from Maven.
-    QLatin1StringView artifact;
+    QLatin1StringView mavenCoordinates;
     /// The SHA-256 checksum of the Maven artifact, in hexadecimal.
     QLatin1StringView sha256;
     /// The URL of the vendor's download page for the jar. Empty if the vendor has no such page.
@@ -102,32 +103,35 @@ struct DatabaseType {
     QLatin1StringView scheme;
     /// The base name of WSO2's SQL scripts for this server type, such as "mssql" for
     /// dbscripts/mssql.sql.
-    QLatin1StringView scriptName;
-    /// The name of the server setting that limits the number of connections.
-    QLatin1StringView connectionLimitSetting;
+    QLatin1StringView tableScriptBaseName;
+    /// The name of the database server's setting that limits the number of connections, such as
+    /// "max_connections".
+    QLatin1StringView connectionLimitSettingName;
     /// The vendor's name for the JDBC driver, such as "MySQL Connector/J".
-    QLatin1StringView driverName;
+    QLatin1StringView driverDisplayName;
     /// The prefix of the file name of the driver jar, such as "mysql-connector".
     QLatin1StringView driverJarPrefix;
-    /// The recommended driver version, which works with all supported products.
-    JarSource download;
+    /// The download source of the recommended driver, which works with all supported products.
+    JarSource recommendedDriver;
     /// Optional advice on which JDBC driver version to install, for the README of a node bundle.
     QLatin1StringView driverVersionAdvice;
-    /// The Java class names of the JDBC driver: index 0 for older drivers, index 1 for newer ones.
-    std::array<QLatin1StringView, 2> driverClasses;
+    /// The Java class names of the JDBC driver. The first is the default. The second is the name in
+    /// newer drivers, such as com.mysql.cj.jdbc.Driver in Connector/J 8.
+    std::array<QLatin1StringView, 2> driverClassNames;
     /// The URL parameters that a new connection starts with.
     QLatin1StringView defaultUrlOptions;
     /// The SQL query with which a connection pool tests whether a connection is still alive.
     QLatin1StringView validationQuery;
     /// The opening and closing characters that quote an identifier in SQL.
-    std::array<QChar, 2> quotes;
+    std::array<QChar, 2> identifierQuotes;
     /// True if the server separates data by user (schema) instead of by database, as Oracle does.
     bool usesUserAsDatabase;
-    /// Describes how to create tables in MySQL's strict mode. Null for other server types.
+    /// Describes how to create the tables on a MySQL server that rejects the date 0000-00-00
+    /// (strict mode). Null for other server types.
     const StrictModeWorkaround *strictModeWorkaround;
     /// The environment variable from which the server's command-line client reads the password.
     /// Empty if the client always prompts for the password.
-    QLatin1StringView passwordVariable;
+    QLatin1StringView passwordEnvironmentVariable;
     /// The SQL comment above the statements that create the databases. The placeholder {user} is
     /// replaced with the database user of the nodes.
     QLatin1StringView creationSqlComment;
@@ -137,19 +141,19 @@ struct DatabaseType {
     std::optional<DatabaseUrl> (*readUrl)(const QString &url);
     /// Returns the shell command that runs the SQL file `script` with the server's command-line
     /// client, such as psql. If `database` is empty, the client uses its default database.
-    /// `allowsZeroDates` turns off MySQL's strict mode.
+    /// `disablesStrictMode` turns off MySQL's strict mode.
     QString (*clientCommand)(const DatabaseConnection &connection, const QString &database,
-                             const QString &script, bool allowsZeroDates);
-    /// Returns the SQL statements that create `database`. If `isLatin1` is true, MySQL uses the
-    /// character set latin1 instead of utf8.
+                             const QString &script, bool disablesStrictMode);
+    /// Returns the SQL statements that create `database`. If `usesLatin1Charset` is true, MySQL
+    /// uses the character set latin1 instead of utf8.
     QString (*creationSql)(const DatabaseConnection &connection, const QString &database,
-                           bool isLatin1);
+                           bool usesLatin1Charset);
     /// True if a user name in the JDBC URL overrides the user name that is configured in the
     /// datasource (facts: databases, sign-in).
     bool prefersUserInUrl = false;
-    /// The URL keyword that specifies failover hosts, such as "failoverPartner". Empty if the URL
-    /// accepts a comma-separated list of hosts.
-    QLatin1StringView failoverKeyword = {};
+    /// The name of the JDBC URL parameter that specifies failover hosts, such as "failoverPartner".
+    /// Empty if the URL accepts a comma-separated list of hosts.
+    QLatin1StringView failoverUrlParameter = {};
 };
 
 /// Returns all supported server types. The first entry is the default type.
@@ -162,7 +166,7 @@ bool isMySql(const DatabaseType &type);
 /// Returns the JDBC URL of the database named `database` on the connection's server.
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database);
 /// Returns the server type that matches the scheme of a JDBC URL, or nullptr if none matches.
-const DatabaseType *databaseTypeOf(const QString &url);
+const DatabaseType *databaseTypeOfUrl(const QString &url);
 /// Returns the server type whose driver jar has the file name `name`, or nullptr for other files.
 const DatabaseType *databaseTypeOfJar(const QString &name);
 /// Parses a JDBC URL. Returns std::nullopt if the server type is unknown or the URL uses syntax
@@ -175,8 +179,9 @@ bool isEmbeddedUrl(const QString &url);
 bool isSameUrl(const QString &url, const QString &other);
 /// Returns the user that the driver signs in with, given the JDBC URL and the user of a datasource.
 QString effectiveUser(const QString &url, const QString &user);
-/// Returns the JDBC driver class to use for `url`. This is the class that is set in `connection`.
-/// If none is set, or the URL is for another server type, it is that type's default class.
+/// Returns the JDBC driver class to use for `url`. This is the class that is set in `connection`,
+/// provided that the URL is for the same server type. Otherwise, or if no class is set, it is the
+/// default class of the URL's server type.
 QString driverClassOf(const DatabaseConnection &connection, const QString &url);
 
 /// A JDBC URL in which only the database name has been identified. It is the fallback for URLs that
@@ -186,7 +191,8 @@ struct UrlTemplate {
     QString database;
 };
 /// Splits `url` into a template and a database name. Returns std::nullopt if the server type is
-/// unknown or the database name cannot be located. An Oracle URL is returned unchanged.
+/// unknown or the database name cannot be located. For Oracle, the template is the unchanged URL
+/// and the database name is empty.
 std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
 /// Returns `url` without the password in "user:password@" and without any password parameters.
@@ -194,7 +200,8 @@ QString withoutUrlPassword(const QString &url);
 /// Returns `url` with the keystore password parameters of `previousUrl` appended. A plan stores no
 /// passwords, so a URL generated from it would otherwise lose them.
 ///
-/// Returns `url` unchanged if it has no parameters or is for another server type.
+/// Appends nothing if `url` cannot be parsed or has no URL parameters of its own, or if the two
+/// URLs are for different server types.
 QString withKeystorePasswords(QString url, const QString &previousUrl);
 /// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);

@@ -39,7 +39,7 @@ void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &pa
 
 /// Extracts the hosts from a JDBC URL of any form as a comma-separated list of
 /// "host:port" or "host".
-QString hostsOfUrl(const QString &url)
+QString commaSeparatedUrlHosts(const QString &url)
 {
     static const QRegularExpression address(
         uR"((?i)\(\s*host\s*=\s*([^)\s]+)\s*\)\s*\(\s*port\s*=\s*([0-9]+))"_s);
@@ -75,7 +75,7 @@ std::optional<DatabaseUrl> readStandardUrl(const QString &url)
         uR"(\A(?:\[([0-9A-Fa-f:.]+)\]|([^:\[\]]+))(?::([0-9]+))?\z)"_s);
     const QRegularExpressionMatch match = urlPattern.match(url);
     DatabaseUrl parts;
-    parts.type = databaseTypeOf(url);
+    parts.type = databaseTypeOfUrl(url);
     // Reject load-balancing and replication URLs, such as jdbc:mysql:loadbalance://.
     if (!match.hasMatch() || !url.startsWith(parts.type->scheme + u"//"_s))
         return std::nullopt;
@@ -119,7 +119,7 @@ std::optional<DatabaseUrl> readOracleUrl(const QString &url)
     if (!match.hasMatch())
         return std::nullopt;
     DatabaseUrl parts;
-    parts.type = databaseTypeOf(url);
+    parts.type = databaseTypeOfUrl(url);
     parts.host = match.captured(1);
     parts.port = match.captured(2);
     (match.captured(3) == u"/"_s ? parts.service : parts.sid) = match.captured(4);
@@ -141,7 +141,7 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
     if (!match.hasMatch() || options.indexOf(serverParameterPattern) >= 0)
         return std::nullopt;
     DatabaseUrl parts;
-    parts.type = databaseTypeOf(url);
+    parts.type = databaseTypeOfUrl(url);
     parts.host = match.captured(1);
     parts.port = match.captured(3);
     if (parts.port.isEmpty()) { // The driver ignores the instance if the URL has a port.
@@ -180,8 +180,9 @@ QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &d
 
 QString effectiveHost(const DatabaseConnection &connection)
 {
-    return connection.host.isEmpty() && !connection.url.isEmpty() ? hostsOfUrl(connection.url)
-                                                                  : connection.host;
+    return connection.host.isEmpty() && !connection.url.isEmpty()
+               ? commaSeparatedUrlHosts(connection.url)
+               : connection.host;
 }
 
 DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection &baseConnection)
@@ -189,7 +190,7 @@ DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection
     DatabaseConnection server = baseConnection;
     server.url = url;
     server.host.clear();
-    if (const DatabaseType *type = databaseTypeOf(url);
+    if (const DatabaseType *type = databaseTypeOfUrl(url);
         type != nullptr && type != baseConnection.type) {
         server.type = type;
         server.port = type->port;
@@ -212,7 +213,7 @@ bool isSameServer(const DatabaseConnection &connection, const DatabaseConnection
            (!connection.host.isEmpty() || connection.url == other.url);
 }
 
-const DatabaseType *databaseTypeOf(const QString &url)
+const DatabaseType *databaseTypeOfUrl(const QString &url)
 {
     const auto found = std::ranges::find_if(
         databaseTypes(), [&url](const DatabaseType &type) { return url.startsWith(type.scheme); });
@@ -221,18 +222,18 @@ const DatabaseType *databaseTypeOf(const QString &url)
 
 std::optional<DatabaseUrl> readJdbcUrl(const QString &url)
 {
-    const DatabaseType *type = databaseTypeOf(url);
+    const DatabaseType *type = databaseTypeOfUrl(url);
     return type == nullptr ? std::nullopt : type->readUrl(url);
 }
 
 bool isSameUrl(const QString &url, const QString &other)
 {
-    std::optional<DatabaseUrl> left = readJdbcUrl(url);
-    std::optional<DatabaseUrl> right = readJdbcUrl(other);
-    if (!left || !right)
+    std::optional<DatabaseUrl> urlParts = readJdbcUrl(url);
+    std::optional<DatabaseUrl> otherUrlParts = readJdbcUrl(other);
+    if (!urlParts || !otherUrlParts)
         return url == other;
-    left->user = right->user = QString();
-    return left == right;
+    urlParts->user = otherUrlParts->user = QString();
+    return urlParts == otherUrlParts;
 }
 
 QString effectiveUser(const QString &url, const QString &user)
@@ -245,10 +246,10 @@ QString effectiveUser(const QString &url, const QString &user)
 
 QString driverClassOf(const DatabaseConnection &connection, const QString &url)
 {
-    const DatabaseType *type = databaseTypeOf(url);
+    const DatabaseType *type = databaseTypeOfUrl(url);
     const bool urlTypeDiffersFromConnection = type != nullptr && type != connection.type;
     if (connection.driverClass.isEmpty() || urlTypeDiffersFromConnection)
-        return (urlTypeDiffersFromConnection ? type : connection.type)->driverClasses.front();
+        return (urlTypeDiffersFromConnection ? type : connection.type)->driverClassNames.front();
     return connection.driverClass;
 }
 
@@ -256,7 +257,7 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 {
     static const QRegularExpression databaseInPathPattern(uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
     static const QRegularExpression parameterPattern(u"(?i);\\s*database(?:name)?\\s*=([^;{}]+)"_s);
-    const DatabaseType *type = databaseTypeOf(url);
+    const DatabaseType *type = databaseTypeOfUrl(url);
     if (type == nullptr)
         return std::nullopt;
     if (type->usesUserAsDatabase)
@@ -292,7 +293,7 @@ QString withKeystorePasswords(QString url, const QString &previousUrl)
         u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,
         QRegularExpression::CaseInsensitiveOption);
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    if (!parts || parts->options.isEmpty() || parts->type != databaseTypeOf(previousUrl))
+    if (!parts || parts->options.isEmpty() || parts->type != databaseTypeOfUrl(previousUrl))
         return url;
     for (const QRegularExpressionMatch &match : parameterPattern.globalMatch(previousUrl))
         url += (url.contains(u'?') ? u'&' : u';') + match.captured();

@@ -15,7 +15,7 @@ QString severityName(Severity severity)
     return u"error"_s;
 }
 
-QString Place::text() const
+QString FileLocation::text() const
 {
     return file + u':' + QString::number(line);
 }

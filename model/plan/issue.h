@@ -17,15 +17,15 @@ enum class Severity : quint8 { Hint, Warning, Error };
 /// Returns the untranslated name of the severity: "hint", "warning" or "error".
 QString severityName(Severity severity);
 
-/// A file and line number that an issue refers to.
-struct Place {
+/// A position in a text file, such as a configuration file or a server log.
+struct FileLocation {
     QString file;    ///< The path of the file. Empty if no file is involved.
     qint64 line = 0; ///< The 1-based line number, or 0 if no line applies.
 
     /// Returns the location formatted as "file:line".
     QString text() const;
 
-    bool operator==(const Place &) const = default;
+    bool operator==(const FileLocation &) const = default;
 };
 
 /// A suggested correction for an issue.
@@ -50,7 +50,7 @@ struct Issue {
     QString detail = {};
     Fix fix = {};
     /// The line of a configuration file or log that shows the issue, if there is one.
-    Place place = {};
+    FileLocation place = {};
     /// The number of times that the issue occurred, for example in a log.
     int count = 1;
 };

@@ -53,12 +53,12 @@ public:
         const QByteArrayView number(digits, qsizetype(length));
         JsonNode node = JsonNode::withKind(JsonNode::Kind::Integer);
         bool isInteger = false;
-        node.integer = number.toLongLong(&isInteger);
+        node.integerValue = number.toLongLong(&isInteger);
         if (isInteger)
             return addLeafNode(std::move(node));
         node = JsonNode::withKind(JsonNode::Kind::Real);
-        node.real = number.toDouble();
-        if (std::isfinite(node.real))
+        node.realValue = number.toDouble();
+        if (std::isfinite(node.realValue))
             return addLeafNode(std::move(node));
         m_errorMessage = Text::tr("Number too big");
         return false;
@@ -162,9 +162,9 @@ QJsonValue JsonNode::toJsonValue() const
     case Kind::Bool:
         return boolean;
     case Kind::Integer:
-        return integer;
+        return integerValue;
     case Kind::Real:
-        return real;
+        return realValue;
     case Kind::Text:
         return text;
     case Kind::Array: {

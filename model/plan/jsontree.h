@@ -19,8 +19,8 @@ struct JsonNode {
 
     Kind kind = Kind::Null;
     bool boolean = false;
-    qint64 integer = 0;
-    double real = 0;
+    qint64 integerValue = 0;
+    double realValue = 0;
     QString text;
     std::vector<JsonNode> items;     ///< The elements of a JSON array.
     std::vector<JsonMember> members; ///< The members of a JSON object, in file order.

@@ -49,8 +49,8 @@ constexpr std::size_t kMaxNodes = 5000;
 /// visitor that visitPlanSection() calls for each member of the struct.
 class ObjectReader {
 public:
-    ObjectReader(ReadErrorRecorder &errors, const JsonNode &node, QString path)
-        : m_errorRecorder(errors),
+    ObjectReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, QString path)
+        : m_errorRecorder(errorRecorder),
           m_objectKeyPath(std::move(path)),
           m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
           m_line(node.line)
@@ -65,7 +65,8 @@ public:
     /// Records an error if the value does not have the same type as `prototype`. If `allowedValues`
     /// is not empty, a value that it does not list is an error too.
     QVariant value(QLatin1StringView key, const QVariant &prototype,
-                   const QStringList &allowedValues = {}, Presence presence = Presence::Required)
+                   const QStringList &allowedValues = {},
+                   KeyPresence presence = KeyPresence::Required)
     {
         const JsonNode *node = findValue(key, presence);
         if (node == nullptr)
@@ -87,7 +88,7 @@ public:
             return readText(key, *node);
         }
     }
-    void readSetting(const Setting &setting, void *section, Presence presence)
+    void readSetting(const Setting &setting, void *section, KeyPresence presence)
     {
         const SettingAccessor &accessor = setting.accessor;
         const QVariant found =
@@ -96,41 +97,43 @@ public:
         if (found.isValid())
             accessor.write(section, found);
     }
-    void settings(auto &section)
+    void visitSettings(auto &section)
     {
-        const SettingAccessor &kindAccessor = settingsOf(section).front().accessor;
+        const SettingAccessor &sectionKindAccessor = settingsOf(section).front().accessor;
         for (const Setting &setting : settingsOf(section)) {
-            const bool isRequired =
-                setting.presence == Presence::RequiredForHBaseOrSvn &&
-                kindAccessor.read(&section) == kindAccessor.allowedValues().first();
-            readSetting(setting, &section, isRequired ? Presence::Required : setting.presence);
+            const bool isRequiredByKind =
+                setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
+                sectionKindAccessor.read(&section) == sectionKindAccessor.allowedValues().first();
+            readSetting(setting, &section,
+                        isRequiredByKind ? KeyPresence::Required : setting.presence);
         }
     }
 
-    void hostTable(QLatin1StringView key, QList<HostEntry> &entries)
+    void visitHostTable(QLatin1StringView key, QList<HostEntry> &entries)
     {
-        const JsonNode *node = findValue(key, Presence::Optional);
+        const JsonNode *node = findValue(key, KeyPresence::Optional);
         if (node == nullptr)
             return;
         ObjectReader reader(m_errorRecorder, *node, childKeyPath(m_objectKeyPath, key));
         for (const JsonMember &jsonMember : node->members)
             entries.append({jsonMember.key, reader.readText(jsonMember.key, jsonMember.value)});
     }
-    void object(QLatin1StringView key, auto &section, Presence presence = Presence::Required)
+    void visitObject(QLatin1StringView key, auto &section,
+                     KeyPresence presence = KeyPresence::Required)
     {
         readObject(key, section, presence,
                    [](auto &reader, auto &target) { visitPlanSection(reader, target); });
     }
-    void object(QLatin1StringView key, auto &section, auto readFields)
+    void visitObject(QLatin1StringView key, auto &section, auto readFields)
     {
-        readObject(key, section, Presence::Required, readFields);
+        readObject(key, section, KeyPresence::Required, readFields);
     }
     /// Reads a JSON object of named entries, such as "connections", into a list in file order.
     /// Records an error if the object is empty.
     template <typename Section>
-    void namedObjects(QLatin1StringView key, QList<Section> &sections)
+    void visitNamedObjects(QLatin1StringView key, QList<Section> &sections)
     {
-        const JsonNode *node = findValue(key, Presence::Required);
+        const JsonNode *node = findValue(key, KeyPresence::Required);
         if (node == nullptr)
             return;
         const ObjectReader reader(m_errorRecorder, *node, path(key));
@@ -138,10 +141,10 @@ public:
             recordKeyError(key, *node, Text::tr("must contain at least one"));
         else
             sections.clear();
-        static const QRegularExpression validNamePattern(
+        static const QRegularExpression entryNamePattern(
             u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,60}\\z"_s);
         for (const JsonMember &jsonMember : node->members) {
-            if (!validNamePattern.match(jsonMember.key).hasMatch())
+            if (!entryNamePattern.match(jsonMember.key).hasMatch())
                 recordKeyError(
                     key, *node,
                     Text::tr("use only letters, digits, - and _, not \"%1\"").arg(jsonMember.key));
@@ -154,9 +157,9 @@ public:
         }
     }
     template <typename Section>
-    void list(QLatin1StringView key, QList<Section> &sections)
+    void visitList(QLatin1StringView key, QList<Section> &sections)
     {
-        const std::vector<JsonNode> &nodes = items(key, Presence::Required);
+        const std::vector<JsonNode> &nodes = items(key, KeyPresence::Required);
         if (nodes.size() > kMaxNodes)
             recordKeyError(key, nodes[kMaxNodes],
                            Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
@@ -174,7 +177,7 @@ public:
         QJsonObject unreadMembers;
         for (const JsonMember &jsonMember :
              m_object ? m_object->members : std::vector<JsonMember>())
-            if (!m_requestedKeys.contains(jsonMember.key))
+            if (!m_recognizedKeys.contains(jsonMember.key))
                 unreadMembers.insert(jsonMember.key, jsonMember.value.toJsonValue());
         return unreadMembers;
     }
@@ -189,19 +192,19 @@ private:
 
     static QString formatAllowedValues(QStringList allowedValues)
     {
-        const QString last = u'"' + allowedValues.takeLast() + u'"';
+        const QString lastQuotedValue = u'"' + allowedValues.takeLast() + u'"';
         return allowedValues.isEmpty()
-                   ? last
-                   : u'"' + allowedValues.join(u"\", \""_s) + u"\" or "_s + last;
+                   ? lastQuotedValue
+                   : u'"' + allowedValues.join(u"\", \""_s) + u"\" or "_s + lastQuotedValue;
     }
 
-    const JsonNode *findValue(const QString &key, Presence presence)
+    const JsonNode *findValue(const QString &key, KeyPresence presence)
     {
-        m_requestedKeys.insert(key);
+        m_recognizedKeys.insert(key);
         if (m_object == nullptr)
             return nullptr;
         const JsonMember *jsonMember = m_object->member(key);
-        if (jsonMember == nullptr && presence == Presence::Required)
+        if (jsonMember == nullptr && presence == KeyPresence::Required)
             m_errorRecorder.recordError(path(key), m_line, Text::tr("is missing"));
         return jsonMember == nullptr ? nullptr : &jsonMember->value;
     }
@@ -215,14 +218,14 @@ private:
     {
         if (node.kind != JsonNode::Kind::Integer)
             recordKeyError(key, node, Text::tr("must be a whole number"));
-        else if (!std::in_range<int>(node.integer))
+        else if (!std::in_range<int>(node.integerValue))
             recordKeyError(key, node, Text::tr("is out of range"));
-        return int(node.integer);
+        return int(node.integerValue);
     }
     QStringList readTextList(const QString &key, const QStringList &allowedValues)
     {
         QStringList texts;
-        for (const JsonNode &item : items(key, Presence::Optional)) {
+        for (const JsonNode &item : items(key, KeyPresence::Optional)) {
             const QString keyPath = childKeyPath(key, QString::number(texts.size()));
             if (!allowedValues.isEmpty() && !allowedValues.contains(item.text))
                 recordKeyError(keyPath, item,
@@ -231,7 +234,7 @@ private:
         }
         return texts;
     }
-    const std::vector<JsonNode> &items(const QString &key, Presence presence)
+    const std::vector<JsonNode> &items(const QString &key, KeyPresence presence)
     {
         static const std::vector<JsonNode> emptyArray;
         const JsonNode *node = findValue(key, presence);
@@ -239,13 +242,13 @@ private:
             recordKeyError(key, *node, Text::tr("must be a list [...]"));
         return node == nullptr ? emptyArray : node->items;
     }
-    void readObject(QLatin1StringView key, auto &section, Presence presence, auto readFields)
+    void readObject(QLatin1StringView key, auto &section, KeyPresence presence, auto readFields)
     {
-        static const JsonNode empty = JsonNode::withKind(JsonNode::Kind::Object);
+        static const JsonNode emptyObject = JsonNode::withKind(JsonNode::Kind::Object);
         const JsonNode *node = findValue(key, presence);
-        if (node == nullptr && presence != Presence::Required)
+        if (node == nullptr && presence != KeyPresence::Required)
             return;
-        ObjectReader reader(m_errorRecorder, node == nullptr ? empty : *node, path(key));
+        ObjectReader reader(m_errorRecorder, node == nullptr ? emptyObject : *node, path(key));
         readFields(reader, section);
         section.unknownKeys = reader.unknownKeys();
     }
@@ -254,30 +257,30 @@ private:
     QString m_objectKeyPath;
     const JsonNode *m_object;
     int m_line;
-    QSet<QString> m_requestedKeys;
+    QSet<QString> m_recognizedKeys;
 };
 
 /// Recursively checks the keys of a JSON tree, and records an error for a duplicate key or a key
 /// that contains "password". Skips the "hosts" object, because its keys are arbitrary host names.
-void rejectDuplicateAndPasswordKeys(ReadErrorRecorder &errors, const JsonNode &node,
+void rejectDuplicateAndPasswordKeys(ReadErrorRecorder &errorRecorder, const JsonNode &node,
                                     const QString &path)
 {
     QSet<QString> seenKeys;
     for (const JsonMember &jsonMember : node.members) {
         const QString keyPath = childKeyPath(path, jsonMember.key);
         if (seenKeys.contains(jsonMember.key))
-            errors.recordError(keyPath, jsonMember.line, Text::tr("duplicate key"));
+            errorRecorder.recordError(keyPath, jsonMember.line, Text::tr("duplicate key"));
         seenKeys.insert(jsonMember.key);
         if (jsonMember.key.contains("password"_L1, Qt::CaseInsensitive))
-            errors.recordError(
+            errorRecorder.recordError(
                 keyPath, jsonMember.line,
                 Text::tr(
                     "a plan cannot contain a password; use --secrets FILE or the environment"));
         if (keyPath != "hosts"_L1)
-            rejectDuplicateAndPasswordKeys(errors, jsonMember.value, keyPath);
+            rejectDuplicateAndPasswordKeys(errorRecorder, jsonMember.value, keyPath);
     }
     for (std::size_t i = 0; i < node.items.size(); ++i)
-        rejectDuplicateAndPasswordKeys(errors, node.items[i],
+        rejectDuplicateAndPasswordKeys(errorRecorder, node.items[i],
                                        childKeyPath(path, QString::number(i)));
 }
 
@@ -299,11 +302,13 @@ int readFormatVersion(ObjectReader &root, const JsonNode &tree)
 void readVersion1DatabaseNames(ObjectReader &namesReader, ClusterPlan &plan)
 {
     const QString server = plan.connection().name;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        Database &database = plan.databases.*shared.member;
-        const Presence presence = shared.isNeededBy(plan) ? Presence::Required : Presence::Optional;
-        if (shared.presence == Presence::Required || shared.isEventStoreDatabase)
-            database.name = namesReader.value(shared.key, QString(), {}, presence).toString();
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        Database &database = plan.databases.*sharedDatabase.member;
+        const KeyPresence presence =
+            sharedDatabase.isNeededBy(plan) ? KeyPresence::Required : KeyPresence::Optional;
+        if (sharedDatabase.presence == KeyPresence::Required || sharedDatabase.isEventStoreDatabase)
+            database.name =
+                namesReader.value(sharedDatabase.key, QString(), {}, presence).toString();
         if (!database.name.isEmpty())
             database.connection = server;
     }
@@ -314,26 +319,27 @@ void readVersion1DatabaseNames(ObjectReader &namesReader, ClusterPlan &plan)
 /// the key "mysql", and stores only the name of each database.
 void readVersion1(ObjectReader &root, ClusterPlan &plan)
 {
-    const QLatin1StringView serverKey = defaultDatabaseType().name;
-    root.settings(plan);
-    root.object(
-        serverKey, plan.connection(), [&plan, serverKey](ObjectReader &reader, auto &connection) {
-            connection.name = serverKey;
-            // Skip the first setting, "type", which version 1 does not have.
-            for (const Setting &setting : settingsOf(connection).subspan(1)) {
-                if (setting.presence != Presence::IfSet)
-                    reader.readSetting(setting, &connection, setting.presence);
-            }
-            reader.object("databases"_L1, plan.databases, [&plan](ObjectReader &names, auto &) {
-                readVersion1DatabaseNames(names, plan);
-            });
-        });
+    const QLatin1StringView mySqlSectionKey = defaultDatabaseType().name;
+    root.visitSettings(plan);
+    root.visitObject(mySqlSectionKey, plan.connection(),
+                     [&plan, mySqlSectionKey](ObjectReader &reader, auto &connection) {
+                         connection.name = mySqlSectionKey;
+                         // Skip the first setting, "type", which version 1 does not have.
+                         for (const Setting &setting : settingsOf(connection).subspan(1)) {
+                             if (setting.presence != KeyPresence::OmittedIfDefault)
+                                 reader.readSetting(setting, &connection, setting.presence);
+                         }
+                         reader.visitObject("databases"_L1, plan.databases,
+                                            [&plan](ObjectReader &names, auto &) {
+                                                readVersion1DatabaseNames(names, plan);
+                                            });
+                     });
     visitSectionsAfterDatabases(root, plan);
 }
 
 /// Records an error if a database names a connection that does not exist. Such a database would
 /// otherwise silently use the first connection.
-void checkConnectionReferences(ReadErrorRecorder &errors, const JsonNode &tree,
+void checkConnectionReferences(ReadErrorRecorder &errorRecorder, const JsonNode &tree,
                                const ClusterPlan &plan)
 {
     const JsonMember *databases = tree.member(u"databases"_s);
@@ -345,36 +351,36 @@ void checkConnectionReferences(ReadErrorRecorder &errors, const JsonNode &tree,
             connectionNames.append(connection.name);
         if (connectionMember != nullptr && !connectionMember->value.text.isEmpty() &&
             !connectionNames.contains(connectionMember->value.text))
-            errors.recordError(
+            errorRecorder.recordError(
                 u"databases/%1/connection"_s.arg(databaseMember.key), connectionMember->value.line,
                 Text::tr("\"%1\" is not valid; use %2")
                     .arg(connectionMember->value.text, connectionNames.join(u", "_s)));
     }
 }
 
-/// Records an error if the Spark master, the config registry path or HBase's znode parent has a
-/// format that the WSO2 products do not accept (facts: files, values).
-void checkValueFormats(ReadErrorRecorder &errors, const JsonNode &tree)
+/// Records an error if the Spark master URL, the config registry path or HBase's path in ZooKeeper
+/// has a format that the WSO2 products do not accept (facts: files, values).
+void checkValueFormats(ReadErrorRecorder &errorRecorder, const JsonNode &tree)
 {
-    struct ValueFormat {
+    struct SettingFormatRule {
         QLatin1StringView section;
         QLatin1StringView key;
         bool (*isValid)(const QString &value);
         QLatin1StringView example;
     };
     constexpr auto startsWithSlash = [](const QString &value) { return value.startsWith(u'/'); };
-    constexpr std::array kValueFormats{
-        ValueFormat{"spark"_L1, "master"_L1, isExternalSpark, "spark://host:port"_L1},
-        ValueFormat{"registry"_L1, "configPath"_L1, startsWithSlash, "/_system/config"_L1},
-        ValueFormat{"eventStore"_L1, "znodeParent"_L1, startsWithSlash, "/hbase"_L1}};
-    for (const ValueFormat &format : kValueFormats) {
+    constexpr std::array kSettingFormatRules{
+        SettingFormatRule{"spark"_L1, "master"_L1, isExternalSparkUrl, "spark://host:port"_L1},
+        SettingFormatRule{"registry"_L1, "configPath"_L1, startsWithSlash, "/_system/config"_L1},
+        SettingFormatRule{"eventStore"_L1, "znodeParent"_L1, startsWithSlash, "/hbase"_L1}};
+    for (const SettingFormatRule &format : kSettingFormatRules) {
         const JsonMember *section = tree.member(QString(format.section));
         const JsonMember *value =
             section == nullptr ? nullptr : section->value.member(QString(format.key));
         if (value != nullptr && !format.isValid(value->value.text))
-            errors.recordError(childKeyPath(format.section, format.key), value->value.line,
-                               Text::tr("\"%1\" is not valid; use %2")
-                                   .arg(value->value.text, u'"' + format.example + u'"'));
+            errorRecorder.recordError(childKeyPath(format.section, format.key), value->value.line,
+                                      Text::tr("\"%1\" is not valid; use %2")
+                                          .arg(value->value.text, u'"' + format.example + u'"'));
     }
 }
 
@@ -385,24 +391,24 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     const Result<JsonNode> tree = parseJson(json, file);
     if (!tree)
         return tl::unexpected(tree.error());
-    ReadErrorRecorder errors(file);
-    rejectDuplicateAndPasswordKeys(errors, *tree, {});
-    ObjectReader root(errors, *tree, {});
+    ReadErrorRecorder errorRecorder(file);
+    rejectDuplicateAndPasswordKeys(errorRecorder, *tree, {});
+    ObjectReader root(errorRecorder, *tree, {});
     const int version = readFormatVersion(root, *tree);
     ClusterPlan plan;
     // Read the event store first, because its kind determines which databases are required.
-    root.object("eventStore"_L1, plan.eventStore);
+    root.visitObject("eventStore"_L1, plan.eventStore);
     if (version == 1)
         readVersion1(root, plan);
     else
         visitPlanSection(root, plan);
     if (version > 1) {
-        checkConnectionReferences(errors, *tree, plan);
-        checkValueFormats(errors, *tree);
+        checkConnectionReferences(errorRecorder, *tree, plan);
+        checkValueFormats(errorRecorder, *tree);
     }
     plan.unknownKeys = root.unknownKeys();
-    if (errors.error())
-        return tl::unexpected(*errors.error());
+    if (errorRecorder.error())
+        return tl::unexpected(*errorRecorder.error());
     return plan;
 }
 

@@ -47,13 +47,13 @@ public:
         write(value);
     }
     template <typename Section>
-    void settings(const Section &section)
+    void visitSettings(const Section &section)
     {
-        static const Section defaults;
+        static const Section defaultSection;
         for (const Setting &setting : settingsOf(section)) {
             const QVariant currentValue = setting.accessor.read(&section);
-            if (setting.presence == Presence::IfSet &&
-                currentValue == setting.accessor.read(&defaults))
+            if (setting.presence == KeyPresence::OmittedIfDefault &&
+                currentValue == setting.accessor.read(&defaultSection))
                 continue;
             if (currentValue.typeId() == QMetaType::QStringList)
                 writeMember(setting.key, currentValue.toStringList());
@@ -61,7 +61,7 @@ public:
                 writeMember(setting.key, QJsonValue::fromVariant(currentValue));
         }
     }
-    void hostTable(QLatin1StringView name, const QList<HostEntry> &entries)
+    void visitHostTable(QLatin1StringView name, const QList<HostEntry> &entries)
     {
         writeKey(name);
         m_writer.StartObject();
@@ -70,22 +70,23 @@ public:
         m_writer.EndObject();
     }
     template <typename Section>
-    void object(const QString &name, const Section &section, Presence presence = Presence::Required)
+    void visitObject(const QString &name, const Section &section,
+                     KeyPresence presence = KeyPresence::Required)
     {
-        if (presence == Presence::IfSet && section == Section())
+        if (presence == KeyPresence::OmittedIfDefault && section == Section())
             return;
         writeKey(name);
         writeObject(section);
     }
-    void namedObjects(QLatin1StringView name, const auto &sections)
+    void visitNamedObjects(QLatin1StringView name, const auto &sections)
     {
         writeKey(name);
         m_writer.StartObject();
         for (const auto &section : sections)
-            object(section.name, section);
+            visitObject(section.name, section);
         m_writer.EndObject();
     }
-    void list(QLatin1StringView name, const auto &sections)
+    void visitList(QLatin1StringView name, const auto &sections)
     {
         writeKey(name);
         m_writer.StartArray();

@@ -13,65 +13,66 @@ constexpr Setting kHostAddressSetting{
         }}};
 
 /// A visitor that calls `callback` for each value of a plan, with the value's path such as
-/// "nodes/1/port". If `keyFilter` is not empty, only the value with that path is visited.
+/// "nodes/1/port". If `requestedPlanKey` is not empty, only the value with that path is visited.
 template <typename Callback>
 class ValueVisitor {
 public:
-    ValueVisitor(QString keyFilter, Callback callback)
-        : m_planKeyFilter(std::move(keyFilter)),
-          m_callback(callback)
+    ValueVisitor(QString requestedPlanKey, Callback callback)
+        : m_requestedPlanKey(std::move(requestedPlanKey)),
+          m_onValueVisited(callback)
     {
     }
 
-    void settings(auto &section)
+    void visitSettings(auto &section)
     {
         for (const Setting &setting : settingsOf(section))
-            visitValue(m_path + setting.key, setting, &section);
+            visitValue(m_planKeyPrefix + setting.key, setting, &section);
     }
-    void hostTable(QLatin1StringView key, auto &entries)
+    void visitHostTable(QLatin1StringView key, auto &entries)
     {
         for (auto &entry : entries)
             visitValue(key + u'/' + entry.name, kHostAddressSetting, &entry);
     }
-    void object(const QString &key, auto &section, Presence /*presence*/ = {})
+    void visitObject(const QString &key, auto &section, KeyPresence /*presence*/ = {})
     {
-        const QString parentPath = std::exchange(m_path, m_path + key + u'/');
-        if (m_planKeyFilter.isEmpty() || m_planKeyFilter.startsWith(m_path))
+        const QString parentKeyPrefix =
+            std::exchange(m_planKeyPrefix, m_planKeyPrefix + key + u'/');
+        if (m_requestedPlanKey.isEmpty() || m_requestedPlanKey.startsWith(m_planKeyPrefix))
             visitPlanSection(*this, section);
-        m_path = parentPath;
+        m_planKeyPrefix = parentKeyPrefix;
     }
-    void list(QLatin1StringView key, auto &sections)
+    void visitList(QLatin1StringView key, auto &sections)
     {
-        const qsizetype requestedNodeIndex = m_planKeyFilter.section(u'/', 1, 1).toInt();
+        const qsizetype requestedNodeIndex = m_requestedPlanKey.section(u'/', 1, 1).toInt();
         for (qsizetype i = 0; i < sections.size(); ++i) {
-            if (m_planKeyFilter.isEmpty() || i == requestedNodeIndex)
-                object(key + u'/' + QString::number(i), sections[i]);
+            if (m_requestedPlanKey.isEmpty() || i == requestedNodeIndex)
+                visitObject(key + u'/' + QString::number(i), sections[i]);
         }
     }
-    void namedObjects(QLatin1StringView key, auto &sections)
+    void visitNamedObjects(QLatin1StringView key, auto &sections)
     {
-        if (m_planKeyFilter.startsWith(key + u"/*/"_s))
-            return object(key + u"/*"_s, sections.first());
+        if (m_requestedPlanKey.startsWith(key + u"/*/"_s))
+            return visitObject(key + u"/*"_s, sections.first());
         for (auto &section : sections)
-            object(key + u'/' + section.name, section);
+            visitObject(key + u'/' + section.name, section);
     }
 
 private:
     void visitValue(const QString &planKey, const Setting &setting, auto *section)
     {
-        if (m_planKeyFilter.isEmpty() || m_planKeyFilter == planKey)
-            m_callback(planKey, setting, section);
+        if (m_requestedPlanKey.isEmpty() || m_requestedPlanKey == planKey)
+            m_onValueVisited(planKey, setting, section);
     }
 
-    QString m_planKeyFilter;
-    Callback m_callback;
-    QString m_path;
+    QString m_requestedPlanKey;
+    Callback m_onValueVisited;
+    QString m_planKeyPrefix;
 };
 
-QList<PlanValue> collectValues(const ClusterPlan &plan, const QString &keyFilter)
+QList<PlanValue> collectMatchingPlanValues(const ClusterPlan &plan, const QString &requestedPlanKey)
 {
     QList<PlanValue> values;
-    ValueVisitor visitor(keyFilter,
+    ValueVisitor visitor(requestedPlanKey,
                          [&](const QString &planKey, const Setting &setting, const void *section) {
                              values.append({planKey, &setting, setting.accessor.read(section)});
                          });
@@ -89,13 +90,13 @@ bool PlanValue::isText() const
 
 QList<PlanValue> allPlanValues(const ClusterPlan &plan)
 {
-    return collectValues(plan, {});
+    return collectMatchingPlanValues(plan, {});
 }
 
 std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey)
 {
     const QList<PlanValue> found =
-        planKey.isEmpty() ? QList<PlanValue>() : collectValues(plan, planKey);
+        planKey.isEmpty() ? QList<PlanValue>() : collectMatchingPlanValues(plan, planKey);
     return found.isEmpty() ? std::nullopt : std::optional(found.last());
 }
 
@@ -125,14 +126,14 @@ QString valueToText(const QVariant &value)
                                                     : value.toString();
 }
 
-QVariant valueFromText(const QString &text, const PlanValue &prototype)
+QVariant valueFromText(const QString &text, const PlanValue &valueOfTargetType)
 {
-    switch (prototype.value.typeId()) {
+    switch (valueOfTargetType.value.typeId()) {
     case QMetaType::Bool:
         return text == "true"_L1;
     case QMetaType::Int: {
-        if (text.isEmpty() && prototype.setting->presence == Presence::IfSet)
-            return prototype.value;
+        if (text.isEmpty() && valueOfTargetType.setting->presence == KeyPresence::OmittedIfDefault)
+            return valueOfTargetType.value;
         bool isNumber = false;
         const int number = text.trimmed().toInt(&isNumber);
         return isNumber ? QVariant(number) : QVariant();
@@ -144,7 +145,8 @@ QVariant valueFromText(const QString &text, const PlanValue &prototype)
         return items;
     }
     default:
-        return prototype.isText() || prototype.setting->accessor.allowedValues().contains(text)
+        return valueOfTargetType.isText() ||
+                       valueOfTargetType.setting->accessor.allowedValues().contains(text)
                    ? QVariant(text)
                    : QVariant();
     }

@@ -11,7 +11,7 @@ namespace das {
 /// One value of a plan, with its path (such as "nodes/1/port") and the description of its setting.
 struct PlanValue {
     QString key;
-    const Setting *setting = nullptr; ///< The setting that the value belongs to.
+    const Setting *setting = nullptr; ///< The label, help text and accessor of the value.
     QVariant value;
 
     /// Returns true if the value is free text or a list of free texts, rather than a number, a
@@ -37,8 +37,8 @@ const Setting *settingForPlanKey(const QString &planKey);
 /// or a comma-separated list.
 QString valueToText(const QVariant &value);
 
-/// Converts `text` to the type of `prototype`, as the inverse of valueToText(). Returns an invalid
-/// QVariant if the text is not a valid number or an allowed keyword.
-QVariant valueFromText(const QString &text, const PlanValue &prototype);
+/// Converts `text` to the type of `valueOfTargetType`, as the inverse of valueToText(). Returns an
+/// invalid QVariant if the text is not a valid number or an allowed keyword.
+QVariant valueFromText(const QString &text, const PlanValue &valueOfTargetType);
 
 } // namespace das

@@ -93,11 +93,11 @@ void addExampleDatabases(ClusterPlan &plan)
     DatabaseConnection &connection = plan.connection();
     connection.host = u"192.0.2.53"_s;
     connection.user = u"root"_s;
-    changeServerType(connection, defaultDatabaseType());
+    changeDatabaseType(connection, defaultDatabaseType());
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
             plan.databases.*
-                shared.member = {.connection = connection.name, .name = shared.defaultName};
+                shared.member = {.connection = connection.name, .name = shared.defaultDatabaseName};
     }
     plan.databases.local.connection = connection.name;
 }
@@ -133,7 +133,7 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
         addExampleHBase(plan);
     }
     addExampleDatabases(plan);
-    plan.registry.configPath = defaultConfigPath(productId);
+    plan.registry.configPath = defaultConfigRegistryPath(productId);
     for (const NodePlan &node : sampleNodes(pattern))
         plan.nodes.append(withExampleSettings(node, productId));
     plan.deploymentSync.kind = SyncKind::Svn;

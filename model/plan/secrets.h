@@ -5,8 +5,9 @@
 
 namespace das {
 
-/// The names of the database and Subversion passwords in the secrets file and in error messages.
+/// The name of the first connection's password in the secrets file and in error messages.
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
+/// The name of the Subversion password in the secrets file and in error messages.
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 
 /// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
@@ -16,8 +17,9 @@ inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 /// look like "connections.reports.password" or "databases.users.password".
 using Secrets = QMap<QString, QString>;
 
-/// The environment variables that can supply the database and Subversion passwords.
+/// The environment variable that can supply the first connection's password.
 constexpr const char *kDatabasePasswordVariable = "DAS_SETUP_MYSQL_PASSWORD";
+/// The environment variable that can supply the Subversion password.
 constexpr const char *kSvnPasswordVariable = "DAS_SETUP_SVN_PASSWORD";
 
 /// Reads the database and Subversion passwords from the environment. Ignores empty variables.

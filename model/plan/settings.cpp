@@ -6,25 +6,25 @@ namespace das {
 
 namespace {
 
-using enum Presence;
+using enum KeyPresence;
 
 template <typename Section, typename Value>
-const Value &memberOfPlanStruct(const void *section, Value Section::*member)
+const Value &fieldOfSection(const void *section, Value Section::*member)
 {
     return static_cast<const Section *>(section)->*member;
 }
 
 template <typename Section, typename Value>
-Value &memberOfPlanStruct(void *section, Value Section::*member)
+Value &fieldOfSection(void *section, Value Section::*member)
 {
     return static_cast<Section *>(section)->*member;
 }
 
 template <auto member>
-constexpr SettingAccessor kMemberAccessor{
-    [](const void *section) { return QVariant(memberOfPlanStruct(section, member)); },
+constexpr SettingAccessor kPlainFieldAccessor{
+    [](const void *section) { return QVariant(fieldOfSection(section, member)); },
     [](void *section, const QVariant &value) {
-        auto &target = memberOfPlanStruct(section, member);
+        auto &target = fieldOfSection(section, member);
         target = value.value<std::remove_reference_t<decltype(target)>>();
     }};
 
@@ -37,13 +37,13 @@ QStringList keywordsOf()
     return keywords;
 }
 
-/// Reads and writes an enum member as its keyword in the plan file, such as "svn". A value without
-/// a keyword is read as an empty string. Writing an unknown keyword changes nothing.
+/// Accesses an enum member through its keyword in the plan file, such as "svn". The getter returns
+/// an empty string for a value without a keyword. The setter ignores an unknown keyword.
 template <auto member, const auto &keywordTable>
 constexpr SettingAccessor kKeywordAccessor{
     [](const void *section) {
         for (const auto &entry : keywordTable) {
-            if (memberOfPlanStruct(section, member) == entry.value)
+            if (fieldOfSection(section, member) == entry.value)
                 return QVariant(QString(entry.word));
         }
         return QVariant(QString());
@@ -51,30 +51,28 @@ constexpr SettingAccessor kKeywordAccessor{
     [](void *section, const QVariant &word) {
         for (const auto &entry : keywordTable) {
             if (word.toString() == entry.word)
-                memberOfPlanStruct(section, member) = entry.value;
+                fieldOfSection(section, member) = entry.value;
         }
     },
     keywordsOf<keywordTable>};
 
 constexpr SettingAccessor kNodeRolesAccessor{
-    [](const void *node) {
-        return QVariant(roleNames(memberOfPlanStruct(node, &NodePlan::roles)));
-    },
+    [](const void *node) { return QVariant(roleNames(fieldOfSection(node, &NodePlan::roles))); },
     [](void *node, const QVariant &names) {
         for (const Role role : allRoles())
-            memberOfPlanStruct(node, &NodePlan::roles)
+            fieldOfSection(node, &NodePlan::roles)
                 .setFlag(role, names.toStringList().contains(roleName(role)));
     },
     keywordsOf<kRoleKeywords>};
 
 constexpr SettingAccessor kServerTypeAccessor{
     [](const void *connection) {
-        return QVariant(QString(memberOfPlanStruct(connection, &DatabaseConnection::type)->name));
+        return QVariant(QString(fieldOfSection(connection, &DatabaseConnection::type)->name));
     },
     [](void *connection, const QVariant &name) {
         const auto entry = std::ranges::find(databaseTypes(), name.toString(), &DatabaseType::name);
         if (entry != databaseTypes().end())
-            memberOfPlanStruct(connection, &DatabaseConnection::type) = &*entry;
+            fieldOfSection(connection, &DatabaseConnection::type) = &*entry;
     },
     [] {
         QStringList names;
@@ -86,9 +84,11 @@ constexpr SettingAccessor kServerTypeAccessor{
 // To add a setting to the plan, add a member in clusterplan.h and a row to one of these tables.
 
 constexpr Setting kPlanSettings[]{
-    {.key = "product"_L1, .accessor = kMemberAccessor<&ClusterPlan::product>},
+    {.key = "product"_L1, .accessor = kPlainFieldAccessor<&ClusterPlan::product>},
     {.key = "pattern"_L1, .accessor = kKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>},
-    {.key = "source"_L1, .accessor = kMemberAccessor<&ClusterPlan::source>, .presence = Optional},
+    {.key = "source"_L1,
+     .accessor = kPlainFieldAccessor<&ClusterPlan::source>,
+     .presence = Optional},
 };
 
 constexpr Setting kConnectionSettings[]{
@@ -99,45 +99,47 @@ constexpr Setting kConnectionSettings[]{
          "das",
          "The type of database server. It determines the JDBC URL, the driver and the SQL.")},
     {.key = "host"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::host>,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::host>,
      .label = QT_TRANSLATE_NOOP("das", "&Host"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The host of the database server in every JDBC URL. All nodes must reach it, so do "
                 "not enter localhost. Separate several fail-over hosts with commas.")},
     {.key = "port"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::port>,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::port>,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das", "The port of the database server in every JDBC URL."),
      .minimum = 1},
     {.key = "user"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::user>,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::user>,
      .label = QT_TRANSLATE_NOOP("das", "&User"),
      .help = QT_TRANSLATE_NOOP("das", "Needs all privileges on these databases, from every node.")},
     {.key = "urlOptions"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::urlOptions>,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::urlOptions>,
      .presence = Optional},
     {.key = "driverClass"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::driverClass>,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::driverClass>,
      .presence = Optional},
     {.key = "driverJar"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::driverJar>,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::driverJar>,
      .presence = Optional},
     {.key = "service"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::service>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::service>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Ser&vice"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The Oracle service name in every JDBC URL. Enter a SID as :SID.")},
-    {.key = "sid"_L1, .accessor = kMemberAccessor<&DatabaseConnection::sid>, .presence = IfSet},
+    {.key = "sid"_L1,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::sid>,
+     .presence = OmittedIfDefault},
     {.key = "instance"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::instance>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::instance>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Ins&tance"),
      .help = QT_TRANSLATE_NOOP(
          "das", "A named instance of SQL Server. Leave it empty to connect to the port.")},
     {.key = "url"_L1,
-     .accessor = kMemberAccessor<&DatabaseConnection::url>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&DatabaseConnection::url>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "UR&L"),
      .help = QT_TRANSLATE_NOOP("das", "The JDBC URL of every datasource, with its URL parameters. "
                                       "Do not enter a password in it.")},
@@ -147,42 +149,50 @@ constexpr std::array kEmbeddedDatabaseKeywords{Keyword{true, "h2"_L1}};
 constexpr Setting kDatabaseSettings[]{
     {.key = "type"_L1,
      .accessor = kKeywordAccessor<&Database::isEmbedded, kEmbeddedDatabaseKeywords>,
-     .presence = IfSet},
-    {.key = "connection"_L1, .accessor = kMemberAccessor<&Database::connection>, .presence = IfSet},
+     .presence = OmittedIfDefault},
+    {.key = "connection"_L1,
+     .accessor = kPlainFieldAccessor<&Database::connection>,
+     .presence = OmittedIfDefault},
     {.key = "name"_L1,
-     .accessor = kMemberAccessor<&Database::name>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&Database::name>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Data&base"),
      .help =
          QT_TRANSLATE_NOOP("das", "The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in "
                                   "analytics-datasources.xml.")},
-    {.key = "user"_L1, .accessor = kMemberAccessor<&Database::user>, .presence = IfSet},
-    {.key = "schema"_L1, .accessor = kMemberAccessor<&Database::schema>, .presence = IfSet},
-    {.key = "url"_L1, .accessor = kMemberAccessor<&Database::url>, .presence = IfSet},
+    {.key = "user"_L1,
+     .accessor = kPlainFieldAccessor<&Database::user>,
+     .presence = OmittedIfDefault},
+    {.key = "schema"_L1,
+     .accessor = kPlainFieldAccessor<&Database::schema>,
+     .presence = OmittedIfDefault},
+    {.key = "url"_L1,
+     .accessor = kPlainFieldAccessor<&Database::url>,
+     .presence = OmittedIfDefault},
 };
 
 constexpr Setting kRegistrySettings[]{
     {.key = "configPath"_L1,
-     .accessor = kMemberAccessor<&RegistryPlan::configPath>,
-     .presence = IfSet},
+     .accessor = kPlainFieldAccessor<&RegistryMountPlan::configPath>,
+     .presence = OmittedIfDefault},
     {.key = "mount"_L1,
-     .accessor = kKeywordAccessor<&RegistryPlan::mount, kMountKindKeywords>,
-     .presence = IfSet},
+     .accessor = kKeywordAccessor<&RegistryMountPlan::mount, kMountKindKeywords>,
+     .presence = OmittedIfDefault},
 };
 
 constexpr Setting kEventStoreSettings[]{
     {.key = "kind"_L1, .accessor = kKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>},
     {.key = "hbaseMaster"_L1,
-     .accessor = kMemberAccessor<&EventStorePlan::hbaseMaster>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::hbaseMaster>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "HBase ma&ster"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets hbase.master in analytics-datasources.xml: host and port of the master.")},
     {.key = "zookeeperQuorum"_L1,
-     .accessor = kMemberAccessor<&EventStorePlan::zookeeperQuorum>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::zookeeperQuorum>,
      .presence = RequiredForHBaseOrSvn},
     {.key = "zookeeperPort"_L1,
-     .accessor = kMemberAccessor<&EventStorePlan::zookeeperPort>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::zookeeperPort>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
@@ -190,16 +200,16 @@ constexpr Setting kEventStoreSettings[]{
                                "hbase.zookeeper.property.clientPort in analytics-datasources.xml."),
      .minimum = 1},
     {.key = "znodeParent"_L1,
-     .accessor = kMemberAccessor<&EventStorePlan::znodeParent>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::znodeParent>,
      .presence = Optional},
     {.key = "hdfs"_L1,
-     .accessor = kMemberAccessor<&EventStorePlan::hdfs>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::hdfs>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "HDFS NameNod&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets fs.default.name in analytics-datasources.xml: hdfs://, "
                                       "host and port of the NameNode.")},
     {.key = "dfsDataDir"_L1,
-     .accessor = kMemberAccessor<&EventStorePlan::dfsDataDir>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::dfsDataDir>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "&Data folder"),
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
@@ -209,49 +219,49 @@ constexpr Setting kEventStoreSettings[]{
 constexpr Setting kSyncSettings[]{
     {.key = "kind"_L1, .accessor = kKeywordAccessor<&DeploymentSyncPlan::kind, kSyncKindKeywords>},
     {.key = "url"_L1,
-     .accessor = kMemberAccessor<&DeploymentSyncPlan::url>,
+     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::url>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Repository &URL"),
      .help = QT_TRANSLATE_NOOP("das", "Sets SvnUrl in carbon.xml. All nodes must reach this URL.")},
     {.key = "user"_L1,
-     .accessor = kMemberAccessor<&DeploymentSyncPlan::user>,
+     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::user>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Use&r"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets SvnUser in carbon.xml. This user needs write access to the repository.")},
     {.key = "appendTenantId"_L1,
-     .accessor = kMemberAccessor<&DeploymentSyncPlan::appendTenantId>,
+     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::appendTenantId>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Append the &tenant ID to the URL"),
      .help = QT_TRANSLATE_NOOP(
          "das",
          "Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.")},
     {.key = "autoCommitNode"_L1,
-     .accessor = kMemberAccessor<&DeploymentSyncPlan::autoCommitNode>,
+     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::autoCommitNode>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "No&de that commits"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
                                       "artifacts here; other nodes do not commit them.")},
     {.key = "clientJars"_L1,
-     .accessor = kMemberAccessor<&DeploymentSyncPlan::clientJars>,
+     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::clientJars>,
      .presence = Optional},
 };
 
 constexpr Setting kClusterSettings[]{
     {.key = "domain"_L1,
-     .accessor = kMemberAccessor<&ClusterSettings::domain>,
+     .accessor = kPlainFieldAccessor<&ClusterSettings::domain>,
      .label = QT_TRANSLATE_NOOP("das", "Cluster &domain"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the cluster domain in axis2.xml. Nodes with another domain do not join.")},
     {.key = "wellKnownMembers"_L1,
      .accessor = kKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleKeywords>,
-     .presence = IfSet},
+     .presence = OmittedIfDefault},
     {.key = "membership"_L1,
      .accessor = kKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
-     .presence = IfSet},
+     .presence = OmittedIfDefault},
     {.key = "secureVault"_L1,
-     .accessor = kMemberAccessor<&ClusterSettings::secureVault>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&ClusterSettings::secureVault>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Encrypt passwords (Secure &Vault)"),
      .help =
          QT_TRANSLATE_NOOP("das", "Configuration files then contain aliases instead of passwords. "
@@ -259,16 +269,18 @@ constexpr Setting kClusterSettings[]{
 };
 
 constexpr Setting kSparkSettings[]{
-    {.key = "master"_L1, .accessor = kMemberAccessor<&SparkPlan::master>, .presence = IfSet},
+    {.key = "master"_L1,
+     .accessor = kPlainFieldAccessor<&SparkPlan::master>,
+     .presence = OmittedIfDefault},
     {.key = "masterCount"_L1,
-     .accessor = kMemberAccessor<&SparkPlan::masterCount>,
+     .accessor = kPlainFieldAccessor<&SparkPlan::masterCount>,
      .label = QT_TRANSLATE_NOOP("das", "Spark &masters"),
      .help = QT_TRANSLATE_NOOP("das", "Sets carbon.spark.master.count in spark-defaults.conf. "
                                       "Spark starts only when that many analyzers run."),
      .minimum = 1,
      .maximum = 99},
     {.key = "symbolicLink"_L1,
-     .accessor = kMemberAccessor<&SparkPlan::symbolicLink>,
+     .accessor = kPlainFieldAccessor<&SparkPlan::symbolicLink>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Symbolic &link"),
      .help = QT_TRANSLATE_NOOP(
@@ -279,7 +291,7 @@ constexpr Setting kSparkSettings[]{
 
 constexpr Setting kEventProcessorSettings[]{
     {.key = "persistence"_L1,
-     .accessor = kMemberAccessor<&EventProcessorPlan::persistence>,
+     .accessor = kPlainFieldAccessor<&EventProcessorPlan::persistence>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Persist event-processing stat&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets persistence in event-processor.xml of the receivers. "
@@ -288,46 +300,46 @@ constexpr Setting kEventProcessorSettings[]{
 
 constexpr Setting kNodeSettings[]{
     {.key = "id"_L1,
-     .accessor = kMemberAccessor<&NodePlan::id>,
+     .accessor = kPlainFieldAccessor<&NodePlan::id>,
      .label = QT_TRANSLATE_NOOP("das", "Node"),
      .help = QT_TRANSLATE_NOOP("das",
                                "A short name, such as receiver1. Its bundle has the same name.")},
     {.key = "roles"_L1, .accessor = kNodeRolesAccessor},
     {.key = "ip"_L1,
-     .accessor = kMemberAccessor<&NodePlan::ip>,
+     .accessor = kPlainFieldAccessor<&NodePlan::ip>,
      .label = QT_TRANSLATE_NOOP("das", "Address"),
      .help = QT_TRANSLATE_NOOP("das", "Sets localMemberHost in axis2.xml. All other nodes must "
                                       "reach this address, so do not enter localhost.")},
     {.key = "port"_L1,
-     .accessor = kMemberAccessor<&NodePlan::port>,
+     .accessor = kPlainFieldAccessor<&NodePlan::port>,
      .label = QT_TRANSLATE_NOOP("das", "Cluster port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets localMemberPort in axis2.xml, without the port offset. Open this port "
                 "between all nodes. Nodes on one host need different ports.")},
     {.key = "portOffset"_L1,
-     .accessor = kMemberAccessor<&NodePlan::portOffset>,
+     .accessor = kPlainFieldAccessor<&NodePlan::portOffset>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Port offset"),
      .help = QT_TRANSLATE_NOOP("das", "Sets Offset in carbon.xml, which is added to the server's "
                                       "ports. Nodes on one host need different offsets.")},
     {.key = "heapSize"_L1,
-     .accessor = kMemberAccessor<&NodePlan::heapSize>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&NodePlan::heapSize>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Heap size"),
      .help = QT_TRANSLATE_NOOP("das", "Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it "
                                       "empty to keep the size that is there.")},
     {.key = "hostName"_L1,
-     .accessor = kMemberAccessor<&NodePlan::hostName>,
+     .accessor = kPlainFieldAccessor<&NodePlan::hostName>,
      .label = QT_TRANSLATE_NOOP("das", "Host name"),
      .help = QT_TRANSLATE_NOOP("das", "Sets HostName in carbon.xml, which appears in links. Users "
                                       "and clients must resolve it.")},
     {.key = "managementHostName"_L1,
-     .accessor = kMemberAccessor<&NodePlan::managementHostName>,
+     .accessor = kPlainFieldAccessor<&NodePlan::managementHostName>,
      .label = QT_TRANSLATE_NOOP("das", "Management host name"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets MgtHostName in carbon.xml: the host name of the management console.")},
     {.key = "database"_L1,
-     .accessor = kMemberAccessor<&NodePlan::database>,
+     .accessor = kPlainFieldAccessor<&NodePlan::database>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Database"),
      .help = QT_TRANSLATE_NOOP(
@@ -335,23 +347,25 @@ constexpr Setting kNodeSettings[]{
          "The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own "
          "database. Not used if the Databases page keeps local registries in H2 files.")},
     {.key = "databaseUser"_L1,
-     .accessor = kMemberAccessor<&NodePlan::databaseUser>,
-     .presence = IfSet},
+     .accessor = kPlainFieldAccessor<&NodePlan::databaseUser>,
+     .presence = OmittedIfDefault},
     {.key = "databaseSchema"_L1,
-     .accessor = kMemberAccessor<&NodePlan::databaseSchema>,
-     .presence = IfSet},
+     .accessor = kPlainFieldAccessor<&NodePlan::databaseSchema>,
+     .presence = OmittedIfDefault},
     {.key = "databaseUrl"_L1,
-     .accessor = kMemberAccessor<&NodePlan::databaseUrl>,
-     .presence = IfSet},
+     .accessor = kPlainFieldAccessor<&NodePlan::databaseUrl>,
+     .presence = OmittedIfDefault},
     {.key = "home"_L1,
-     .accessor = kMemberAccessor<&NodePlan::home>,
+     .accessor = kPlainFieldAccessor<&NodePlan::home>,
      .label = QT_TRANSLATE_NOOP("das", "Installation folder"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The folder on the node that contains the unpacked product pack (DAS_HOME).")},
-    {.key = "snapshot"_L1, .accessor = kMemberAccessor<&NodePlan::snapshot>, .presence = IfSet},
+    {.key = "snapshot"_L1,
+     .accessor = kPlainFieldAccessor<&NodePlan::snapshot>,
+     .presence = OmittedIfDefault},
     {.key = "like"_L1,
-     .accessor = kMemberAccessor<&NodePlan::templateNodeId>,
-     .presence = IfSet,
+     .accessor = kPlainFieldAccessor<&NodePlan::templateNodeId>,
+     .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Settings from"),
      .help = QT_TRANSLATE_NOOP(
          "das",
@@ -375,7 +389,7 @@ std::span<const Setting> settingsOf(const Database &)
     return kDatabaseSettings;
 }
 
-std::span<const Setting> settingsOf(const RegistryPlan &)
+std::span<const Setting> settingsOf(const RegistryMountPlan &)
 {
     return kRegistrySettings;
 }

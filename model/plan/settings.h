@@ -1,9 +1,9 @@
 #pragma once
 
 /// \file
-/// Describes every setting of a plan: its key, label, help text and accessors. The plan file reader
-/// and writer, the wizard's forms and node table, the placeholders of profiles and the import are
-/// all driven by these descriptions.
+/// Describes every setting of a plan: its key, label, help text and accessors. These descriptions
+/// drive the plan file reader and writer, the wizard's forms and node table, and the import. They
+/// also supply the template variables of product profiles.
 #include "plan/clusterplan.h"
 #include "plan/databases.h"
 
@@ -28,13 +28,14 @@ struct Setting {
     /// The JSON key within the enclosing object, such as "masterCount".
     QLatin1StringView key;
     SettingAccessor accessor;
-    Presence presence = Presence::Required;
+    KeyPresence presence = KeyPresence::Required;
     /// The untranslated label of the input field. An ampersand marks the keyboard mnemonic.
     const char *label = nullptr;
     /// The untranslated help text, which explains what the setting configures.
     const char *help = nullptr;
-    /// The range of the input field for a number. Reading a plan file does not enforce it.
+    /// The lowest number that the input field accepts. Reading a plan file does not enforce it.
     int minimum = 0;
+    /// The highest number that the input field accepts. Reading a plan file does not enforce it.
     int maximum = 65535;
 };
 
@@ -43,7 +44,7 @@ struct Setting {
 std::span<const Setting> settingsOf(const ClusterPlan &);
 std::span<const Setting> settingsOf(const DatabaseConnection &);
 std::span<const Setting> settingsOf(const Database &);
-std::span<const Setting> settingsOf(const RegistryPlan &);
+std::span<const Setting> settingsOf(const RegistryMountPlan &);
 std::span<const Setting> settingsOf(const EventStorePlan &);
 std::span<const Setting> settingsOf(const DeploymentSyncPlan &);
 std::span<const Setting> settingsOf(const ClusterSettings &);
@@ -55,35 +56,39 @@ std::span<const Setting> settingsOf(const NodePlan &);
 /// these sections are the same in format versions 1 and 2.
 void visitSectionsAfterDatabases(auto &visitor, auto &plan)
 {
-    visitor.object("eventStore"_L1, plan.eventStore);
-    visitor.hostTable("hosts"_L1, plan.hosts);
-    visitor.object("deploymentSync"_L1, plan.deploymentSync);
-    visitor.object("cluster"_L1, plan.cluster);
-    visitor.object("spark"_L1, plan.spark);
-    visitor.object("eventProcessor"_L1, plan.eventProcessor, Presence::Optional);
-    visitor.list("nodes"_L1, plan.nodes);
+    visitor.visitObject("eventStore"_L1, plan.eventStore);
+    visitor.visitHostTable("hosts"_L1, plan.hosts);
+    visitor.visitObject("deploymentSync"_L1, plan.deploymentSync);
+    visitor.visitObject("cluster"_L1, plan.cluster);
+    visitor.visitObject("spark"_L1, plan.spark);
+    visitor.visitObject("eventProcessor"_L1, plan.eventProcessor, KeyPresence::Optional);
+    visitor.visitList("nodes"_L1, plan.nodes);
 }
 
 /// Passes the members of `section`, which is the plan or one of its nested structs, to `visitor` in
 /// the order of the plan file.
 ///
-/// The visitor needs these functions: settings() for plain values, object() for a nested struct,
-/// namedObjects() for structs keyed by name, list() for an array, and hostTable() for the hosts.
+/// The visitor needs these functions:
+/// - visitSettings() for the plain values of a struct
+/// - visitObject() for a nested struct
+/// - visitNamedObjects() for structs keyed by name
+/// - visitList() for an array of structs
+/// - visitHostTable() for the hosts table
 template <typename Section>
 void visitPlanSection(auto &visitor, Section &section)
 {
-    using Type = std::remove_const_t<Section>;
-    if constexpr (std::is_same_v<Type, Databases>) {
+    using NonConstSection = std::remove_const_t<Section>;
+    if constexpr (std::is_same_v<NonConstSection, Databases>) {
         for (const SharedDatabase &shared : sharedDatabases())
-            visitor.object(shared.key, section.*shared.member, shared.presence);
-        visitor.object("local"_L1, section.local, Presence::Optional);
+            visitor.visitObject(shared.key, section.*shared.member, shared.presence);
+        visitor.visitObject("local"_L1, section.local, KeyPresence::Optional);
     } else {
-        visitor.settings(section);
+        visitor.visitSettings(section);
     }
-    if constexpr (std::is_same_v<Type, ClusterPlan>) {
-        visitor.namedObjects("connections"_L1, section.connections);
-        visitor.object("databases"_L1, section.databases);
-        visitor.object("registry"_L1, section.registry, Presence::IfSet);
+    if constexpr (std::is_same_v<NonConstSection, ClusterPlan>) {
+        visitor.visitNamedObjects("connections"_L1, section.connections);
+        visitor.visitObject("databases"_L1, section.databases);
+        visitor.visitObject("registry"_L1, section.registry, KeyPresence::OmittedIfDefault);
         visitSectionsAfterDatabases(visitor, section);
     }
 }

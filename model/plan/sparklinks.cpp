@@ -6,7 +6,7 @@ namespace das {
 
 bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node)
 {
-    return node.roles.testFlag(Role::Analyzer) && !isExternalSpark(plan.spark.master);
+    return node.roles.testFlag(Role::Analyzer) && !isExternalSparkUrl(plan.spark.master);
 }
 
 QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node)

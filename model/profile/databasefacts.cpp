@@ -25,11 +25,12 @@ struct NodeDatabase {
 QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &node)
 {
     const Database localRegistry = localRegistryDatabase(plan, node);
-    QList<NodeDatabase> databases{{kLocalRegistryKey, localRegistry, jdbcUrl(plan, localRegistry),
-                                   databaseUserOf(plan, localRegistry),
-                                   !localRegistry.isEmbedded && !(localRegistry.name.isEmpty() &&
-                                                                  localRegistry.url.isEmpty()),
-                                   TableCreationMethod::ServerScript, !node.databaseUrl.isEmpty()}};
+    QList<NodeDatabase> databases{
+        {kLocalRegistryJsonKey, localRegistry, jdbcUrl(plan, localRegistry),
+         databaseUserOf(plan, localRegistry),
+         !localRegistry.isEmbedded &&
+             !(localRegistry.name.isEmpty() && localRegistry.url.isEmpty()),
+         TableCreationMethod::ServerScript, !node.databaseUrl.isEmpty()}};
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = plan.databases.*sharedDatabase.member;
         databases.append(
@@ -44,10 +45,10 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
 /// database, because Spark usually cannot decrypt the passwords of the databases that it uses.
 QString vaultFlagName(TableCreationMethod tables)
 {
-    if (tables == TableCreationMethod::Product || tables == TableCreationMethod::Manual)
+    if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
-    return tables == TableCreationMethod::SparkScripts ? u"vault.coversStatistics"_s
-                                                       : u"vault.isOn"_s;
+    return tables == TableCreationMethod::ScheduledSparkScripts ? u"vault.coversStatistics"_s
+                                                                : u"vault.isOn"_s;
 }
 
 /// Returns the JDBC URL to write to the datasource. An equivalent existing URL is kept, unless it
@@ -126,8 +127,8 @@ void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     const bool keepsCurrentUser =
         !datasource.user.isEmpty() && url == datasource.url &&
         effectiveUser(datasource.url, datasource.user) == nodeDatabase.user;
-    const DatabaseType *currentDatabaseType = databaseTypeOf(datasource.url);
-    const DatabaseType *plannedDatabaseType = databaseTypeOf(nodeDatabase.url);
+    const DatabaseType *currentDatabaseType = databaseTypeOfUrl(datasource.url);
+    const DatabaseType *plannedDatabaseType = databaseTypeOfUrl(nodeDatabase.url);
     const DatabaseType &type =
         plannedDatabaseType == nullptr ? *connection.type : *plannedDatabaseType;
     const bool isDb2 = nodeDatabase.url.startsWith(kDb2Scheme);
@@ -150,10 +151,10 @@ void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     // that database type. A database that is already in use has its tables, and may be too old to
     // support the workarounds.
     const bool isDatabaseTypeChanged = nodeDatabase.isPlanned && currentDatabaseType != &type;
-    const bool isRecordStore = nodeDatabase.tables == TableCreationMethod::Product;
+    const bool isRecordStore = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;
     facts.flags[u"spark.comesToSqlServer"_s] |=
         isDatabaseTypeChanged && type.name == "sqlserver"_L1 &&
-        (isRecordStore || nodeDatabase.tables == TableCreationMethod::SparkScripts);
+        (isRecordStore || nodeDatabase.tables == TableCreationMethod::ScheduledSparkScripts);
     facts.flags[u"spark.comesToPostgreSql"_s] |=
         isDatabaseTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
 }
@@ -178,7 +179,7 @@ HomeNames defaultHomeNames(const ProductProfile &profile)
         return DatasourceInfo{name, u"jdbc/"_s + name};
     };
     HomeNames names;
-    names.sources.insert(kLocalRegistryKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
+    names.sources.insert(kLocalRegistryJsonKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         names.sources.insert(sharedDatabase.key,
                              {sharedDatabase.datasourceName, sharedDatabase.jndiName});
@@ -207,9 +208,9 @@ void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan 
     facts.texts[u"configMount.instance"_s] = facts.satisfies(u"configRegistry.isPlanned"_s)
                                                  ? installedSettings.configRegistry.id
                                                  : installedSettings.configMountInstanceId;
-    facts.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMount : path;
+    facts.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMountPath : path;
     facts.texts[u"mount.overwrite"_s] =
-        plan.registry.mount == MountKind::Virtual ? u"virtual"_s : u"true"_s;
+        plan.registry.mount == MountKind::HideExisting ? u"virtual"_s : u"true"_s;
     facts.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
     facts.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
 }

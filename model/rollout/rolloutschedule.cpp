@@ -231,7 +231,7 @@ private:
     QStringList standInsFor(const NodePlan &node) const
     {
         QStringList hosts;
-        for (const Role role : rolesOf(node.roles)) {
+        for (const Role role : rolesAsList(node.roles)) {
             for (const NodePlan &other : m_plan.nodesWith(role)) {
                 if (other.id != node.id && m_running.contains(other.id)) {
                     hosts.append(m_hosts[other.id]);

@@ -21,7 +21,7 @@ int orderOf(Roles roles)
     int order = 0;
     for (const Role role : kStartOrder)
         order = order * 2 + (roles.testFlag(role) ? 0 : 1);
-    const qsizetype count = rolesOf(roles).size();
+    const qsizetype count = rolesAsList(roles).size();
     return order + (count == 0 ? 32 : count > 1 ? 16 : 0);
 }
 
@@ -29,7 +29,7 @@ QString titleOf(Roles roles, qsizetype nodes)
 {
     if (roles == kAllRoles)
         return Text::tr("All roles");
-    const QList<Role> each = rolesOf(roles);
+    const QList<Role> each = rolesAsList(roles);
     if (each.isEmpty())
         return Text::tr("No role");
     if (each.size() == 1 && nodes > 1)

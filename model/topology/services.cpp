@@ -140,7 +140,7 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
     QList<TopologyService> services;
     const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections)
-        services.append(databaseServer(planForConnection(all, connection),
+        services.append(databaseServer(planReducedToConnection(all, connection),
                                        databaseBox(all, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         services.append(hBase(plan, state));

@@ -56,7 +56,7 @@ void checkMissingNodes(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Add the nodes of the cluster")));
 }
 
-void checkStandaloneServer(const RuleInput &input, Issues &issues)
+void checkPlanIsStandalone(const RuleInput &input, Issues &issues)
 {
     if (isStandalone(input.plan))
         issues.add(u"nodes"_s, Text::tr("%1 is a standalone server").arg(nodeLabel(input.plan, 0)),
@@ -87,7 +87,7 @@ void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
                 [](ClusterPlan &plan) { plan.cluster.wellKnownMembers.reset(); }});
 }
 
-void checkVaultHasCipherTool(const RuleInput &input, Issues &issues)
+void checkProductSupportsVault(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.secureVault && input.profile != nullptr &&
         !input.profile->traits.hasCipherTool)
@@ -100,8 +100,8 @@ void checkVaultHasCipherTool(const RuleInput &input, Issues &issues)
              [](ClusterPlan &plan) { plan.cluster.secureVault = false; }});
 }
 
-/// Reports the passwords that Secure Vault must leave unencrypted on analyzer nodes, because Spark
-/// cannot read encrypted passwords (facts: vault, spark).
+/// Reports the files on analyzer nodes whose passwords stay in plain text although Secure Vault is
+/// enabled. Spark cannot read encrypted passwords (facts: vault, spark).
 void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 {
     if (!input.plan.cluster.secureVault || input.profile == nullptr ||
@@ -120,7 +120,7 @@ void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
             manualFix(Text::tr("Allow only the server's user to read that file")));
 }
 
-void checkLongMemberLists(const RuleInput &input, Issues &issues)
+void checkTooManyContactedMembers(const RuleInput &input, Issues &issues)
 {
     constexpr qsizetype kLargeClusterNodeCount = 50;
     const qsizetype nodeCount = input.plan.nodes.size();
@@ -305,11 +305,11 @@ constexpr Rule kClusterRules[] = {
      "clustering, patterns"},
     {"source.missing", Severity::Hint, checkMissingProductPack, "versions, product packs"},
     {"cluster.nodes.missing", Severity::Error, checkMissingNodes, "clustering, roles"},
-    {"cluster.standalone", Severity::Hint, checkStandaloneServer, "clustering, members"},
+    {"cluster.standalone", Severity::Hint, checkPlanIsStandalone, "clustering, members"},
     {"cluster.member.single", Severity::Warning, checkSingleNodeCluster, "clustering, members"},
     {"cluster.members.single", Severity::Warning, checkWellKnownMemberCount, "clustering, members"},
-    {"cluster.members.many", Severity::Hint, checkLongMemberLists, "clustering, members"},
-    {"cluster.vault.no-tool", Severity::Error, checkVaultHasCipherTool, "vault, ciphertool.sh"},
+    {"cluster.members.many", Severity::Hint, checkTooManyContactedMembers, "clustering, members"},
+    {"cluster.vault.no-tool", Severity::Error, checkProductSupportsVault, "vault, ciphertool.sh"},
     {"cluster.vault.executors", Severity::Hint, checkPasswordsOutsideVault, "vault, spark"},
     {"cluster.role.missing", Severity::Error, checkMissingRoles, "clustering, roles"},
     {"node.roles.missing", Severity::Error, checkNodesWithoutRole, "clustering, roles"},

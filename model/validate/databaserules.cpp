@@ -9,14 +9,14 @@ namespace {
 
 Fix defaultDatabaseNameFix(const SharedDatabase &database)
 {
-    return {Text::tr("Use %1").arg(database.defaultName), [&database](ClusterPlan &plan) {
-                (plan.databases.*database.member).name = database.defaultName;
+    return {Text::tr("Use %1").arg(database.defaultDatabaseName), [&database](ClusterPlan &plan) {
+                (plan.databases.*database.member).name = database.defaultDatabaseName;
             }};
 }
 
 /// Runs `check` only for a cluster, because a standalone server may keep its embedded databases.
 template <void (*check)(const RuleInput &input, Issues &issues)>
-void checkOnlyIfClustered(const RuleInput &input, Issues &issues)
+void runCheckIfClustered(const RuleInput &input, Issues &issues)
 {
     if (!isStandalone(input.plan))
         check(input, issues);
@@ -29,7 +29,7 @@ void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
             !(input.plan.databases.*database.member).isPlanned())
             issues.add(database.namePlanKey(),
                        Text::tr("The name of the database \"%1\" is missing").arg(database.key),
-                       (database.tables == TableCreationMethod::SparkScripts
+                       (database.tables == TableCreationMethod::ScheduledSparkScripts
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
                             : Text::tr("All nodes share it, so it must be on %1."))
                            .arg(input.plan.connection().type->title),
@@ -51,7 +51,8 @@ void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases()) {
         const QString name = (input.plan.databases.*database.member).name;
-        if (!database.isNeededBy(input.plan) || name.isEmpty() || isDatabaseName(name.trimmed()))
+        if (!database.isNeededBy(input.plan) || name.isEmpty() ||
+            isValidDatabaseName(name.trimmed()))
             continue;
         issues.add(database.namePlanKey(),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
@@ -70,7 +71,7 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
                 Text::tr("The database \"%1\" is a separate file on each node").arg(database.key),
                 Text::tr("Other nodes cannot read it."),
                 {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
-                     plan.databases.*database.member = {.name = database.defaultName};
+                     plan.databases.*database.member = {.name = database.defaultDatabaseName};
                  }});
 }
 
@@ -98,28 +99,31 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkConfigRegistryPath(const RuleInput &input, Issues &issues)
+void checkMissingConfigRegistryPath(const RuleInput &input, Issues &issues)
 {
-    const QString defaultPath = defaultConfigPath(input.plan.product);
-    if (!defaultPath.isEmpty() && input.plan.registry.configPath.isEmpty())
-        issues.add(u"registry/configPath"_s,
-                   Text::tr("The config registry of the nodes is mounted at /_system/config"),
-                   Text::tr("The product that sends the events uses the same path. They would "
-                            "overwrite each other's data."),
-                   {Text::tr("Use %1").arg(defaultPath),
-                    [defaultPath](ClusterPlan &plan) { plan.registry.configPath = defaultPath; }});
+    const QString defaultRegistryPath = defaultConfigRegistryPath(input.plan.product);
+    if (!defaultRegistryPath.isEmpty() && input.plan.registry.configPath.isEmpty())
+        issues.add(
+            u"registry/configPath"_s,
+            Text::tr("The config registry of the nodes is mounted at /_system/config"),
+            Text::tr("The product that sends the events uses the same path. They would "
+                     "overwrite each other's data."),
+            {Text::tr("Use %1").arg(defaultRegistryPath), [defaultRegistryPath](ClusterPlan &plan) {
+                 plan.registry.configPath = defaultRegistryPath;
+             }});
 }
 
 constexpr Rule kDatabaseRules[] = {
-    {"database.name.missing", Severity::Error, checkOnlyIfClustered<checkMissingDatabaseNames>,
+    {"database.name.missing", Severity::Error, runCheckIfClustered<checkMissingDatabaseNames>,
      "databases, purposes"},
     {"database.event-store.missing", Severity::Error,
-     checkOnlyIfClustered<checkMissingEventStoreDatabase>, "databases, purposes"},
-    {"database.embedded", Severity::Error, checkOnlyIfClustered<checkSharedDatabasesNotEmbedded>,
+     runCheckIfClustered<checkMissingEventStoreDatabase>, "databases, purposes"},
+    {"database.embedded", Severity::Error, runCheckIfClustered<checkSharedDatabasesNotEmbedded>,
      "databases, purposes"},
     {"database.name.invalid", Severity::Error, checkInvalidDatabaseNames, "databases, jdbc url"},
     {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},
-    {"registry.config-path", Severity::Hint, checkConfigRegistryPath, "registry, config registry"},
+    {"registry.config-path", Severity::Hint, checkMissingConfigRegistryPath,
+     "registry, config registry"},
 };
 
 } // namespace

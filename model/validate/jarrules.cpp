@@ -26,7 +26,8 @@ const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseTy
     if (isMySql(type))
         return findJarOnThisComputer(input, JarKind::ConnectorJ);
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
-    const auto found = std::ranges::find(jars, QString(type.download.name), &JarInfo::name);
+    const auto found =
+        std::ranges::find(jars, QString(type.recommendedDriver.name), &JarInfo::name);
     return found == jars.end() ? nullptr : &*found;
 }
 
@@ -92,9 +93,9 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
 {
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
-        const JarSource &source = connection.type->download;
+        const JarSource &source = connection.type->recommendedDriver;
         return manualFix(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
-                             .arg(source.name, source.artifact));
+                             .arg(source.name, source.mavenCoordinates));
     }
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
@@ -104,7 +105,7 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
                 if (changed == plan.connections.end())
                     return;
                 changed->driverJar = path;
-                changed->driverClass = changed->type->driverClasses[isNewConnectorJ ? 1 : 0];
+                changed->driverClass = changed->type->driverClassNames[isNewConnectorJ ? 1 : 0];
             }};
 }
 

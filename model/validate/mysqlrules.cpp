@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-/// The context of a rule that checks a single database connection.
+/// The database connection that a rule checks, with the rule's input and the list for its issues.
 struct ConnectionRuleContext {
     const RuleInput &input;
     const DatabaseConnection &connection;
@@ -70,12 +70,13 @@ QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context
 bool isHostUsedInAnyJdbcUrl(const ConnectionRuleContext &context)
 {
     const ClusterPlan &plan = context.input.plan;
-    const Database &local = plan.databases.local;
+    const Database &localRegistryDefaults = plan.databases.local;
     const bool allNodesOverrideJdbcUrl =
         !plan.nodes.isEmpty() &&
         std::ranges::none_of(plan.nodes, &QString::isEmpty, &NodePlan::databaseUrl);
-    if (!local.isEmbedded && !local.connection.isEmpty() && !allNodesOverrideJdbcUrl &&
-        &plan.connectionOf(local) == &context.connection)
+    if (!localRegistryDefaults.isEmbedded && !localRegistryDefaults.connection.isEmpty() &&
+        !allNodesOverrideJdbcUrl &&
+        &plan.connectionOf(localRegistryDefaults) == &context.connection)
         return true;
     return std::ranges::any_of(sharedDatabasesOnConnection(context), &QString::isEmpty,
                                &Database::url);
@@ -85,10 +86,11 @@ const QLatin1StringView kConnectorJ5Class{"com.mysql.jdbc.Driver"};
 const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
 const QLatin1StringView kMariaDbDriverClass{"org.mariadb.jdbc.Driver"};
 
-Fix driverClassFix(const ConnectionRuleContext &context, QLatin1StringView name)
+Fix driverClassFix(const ConnectionRuleContext &context, QLatin1StringView driverClass)
 {
-    return context.fix(Text::tr("Use %1").arg(name),
-                       [name](DatabaseConnection &changed) { changed.driverClass = name; });
+    return context.fix(
+        Text::tr("Use %1").arg(driverClass),
+        [driverClass](DatabaseConnection &changed) { changed.driverClass = driverClass; });
 }
 
 void checkUnsupportedServerType(const ConnectionRuleContext &context)
@@ -153,10 +155,10 @@ void checkIgnoredFailoverHosts(const ConnectionRuleContext &context)
 {
     const QList<DatabaseHost> hosts = hostsOf(context.connection);
     if (hosts.size() > 1 && context.connection.url.isEmpty() &&
-        !context.connection.type->failoverKeyword.isEmpty())
+        !context.connection.type->failoverUrlParameter.isEmpty())
         context.addIssue("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
                          manualFix(Text::tr("Enter one host, or a JDBC URL with %1")
-                                       .arg(context.connection.type->failoverKeyword)));
+                                       .arg(context.connection.type->failoverUrlParameter)));
 }
 
 /// Reports SQL Server URLs without an "encrypt" parameter. From version 10.2 on, Microsoft's driver
@@ -215,9 +217,9 @@ void checkPasswordInUrlOptions(const ConnectionRuleContext &context)
     context.addIssue("urlOptions"_L1, Text::tr("The URL parameters contain a password"),
                      Text::tr("It would be visible in the plan and in logs."),
                      context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-                         QStringList optionsWithoutPasswords = changed.urlOptions.split(u'&');
-                         optionsWithoutPasswords.removeIf(isPasswordOption);
-                         changed.urlOptions = optionsWithoutPasswords.join(u'&');
+                         QStringList urlParameters = changed.urlOptions.split(u'&');
+                         urlParameters.removeIf(isPasswordOption);
+                         changed.urlOptions = urlParameters.join(u'&');
                      }));
 }
 
@@ -287,8 +289,8 @@ void checkMalformedUrlOptions(const ConnectionRuleContext &context)
 /// Reports the URL parameter rewriteBatchedStatements=true, because MySQL Connector/J 5.1 then
 /// fails to store events.
 ///
-/// If `forWideEventTables` is true, the rule checks the analytics add-ons, which lose only events
-/// above about 30 kB. Otherwise it checks WSO2 DAS, which loses all events.
+/// WSO2 DAS loses all events, whereas the analytics add-ons lose only events above about 30 kB.
+/// Each case has its own rule: `forWideEventTables` is true for the add-ons.
 template <bool forWideEventTables>
 void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
 {
@@ -356,7 +358,7 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
 {
     const QString name = context.connection.driverClass.trimmed();
     for (const DatabaseType &type : databaseTypes())
-        if (name == type.driverClasses.front() || name == type.driverClasses.back())
+        if (name == type.driverClassNames.front() || name == type.driverClassNames.back())
             return &type;
     return nullptr;
 }
@@ -370,7 +372,7 @@ void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
             "driverClass"_L1,
             Text::tr("%1 is the driver class of %2, not of %3")
                 .arg(context.connection.driverClass, type->title, connectionType.title),
-            {}, driverClassFix(context, connectionType.driverClasses.front()));
+            {}, driverClassFix(context, connectionType.driverClassNames.front()));
 }
 
 void checkUnknownDriverClass(const ConnectionRuleContext &context)
@@ -412,10 +414,10 @@ void checkDriverClassIsInJar(const ConnectionRuleContext &context)
 void checkMissingDriverJar(const ConnectionRuleContext &context)
 {
     if (connectionsWithoutDriver(context.input.plan).contains(context.connection) &&
-        !context.input.hasInspectedPacks())
+        !context.input.areInstalledJarsKnown())
         context.addIssue(
             "driverJar"_L1,
-            Text::tr("The %1 driver is missing").arg(context.connection.type->driverName),
+            Text::tr("The %1 driver is missing").arg(context.connection.type->driverDisplayName),
             Text::tr(
                 "Product packs do not include the %1 driver. Without it, no datasource connects.")
                 .arg(context.connection.type->title),

@@ -14,7 +14,7 @@ namespace {
 
 using NodeCheckFunction = void (*)(const ClusterPlan &plan, qsizetype index, Issues &issues);
 
-/// Turns a check of a single node into a rule that checks every node.
+/// Runs `check` once for each node of the plan.
 template <NodeCheckFunction check>
 void checkEachNode(const RuleInput &input, Issues &issues)
 {
@@ -22,8 +22,8 @@ void checkEachNode(const RuleInput &input, Issues &issues)
         check(input.plan, i, issues);
 }
 
-/// Compares the node at `index` with all nodes before it. Returns the index of the first one for
-/// which `isConflict` returns true, or -1 if there is none.
+/// Returns the lowest index of a node that precedes the node at `index` and conflicts with it,
+/// according to `isConflict`. Returns -1 if there is no such node.
 template <typename Predicate>
 qsizetype findEarlierConflictingNode(const ClusterPlan &plan, qsizetype index, Predicate isConflict)
 {
@@ -85,8 +85,8 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
     const QString id = plan.nodes[index].id;
     if (isValidNodeId(id))
         return;
-    static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9._-]+|\\A[._-]+"_s);
-    QString preferredId = QString(id).remove(invalidCharacters).left(64);
+    static const QRegularExpression invalidIdCharactersPattern(u"[^A-Za-z0-9._-]+|\\A[._-]+"_s);
+    QString preferredId = QString(id).remove(invalidIdCharactersPattern).left(64);
     if (!isValidNodeId(preferredId))
         preferredId = u"node"_s + QString::number(index + 1);
     const QString newId = makeUniqueNodeId(plan, index, preferredId);
@@ -107,12 +107,12 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
 
 void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 {
-    const auto matchAnyPair = [](const NodePlan &, const NodePlan &) { return true; };
+    const auto isAlwaysConflict = [](const NodePlan &, const NodePlan &) { return true; };
     forEachDuplicateNodeValue(
-        input.plan, &NodePlan::id, matchAnyPair, [&](qsizetype /*other*/, qsizetype index) {
+        input.plan, &NodePlan::id, isAlwaysConflict, [&](qsizetype /*other*/, qsizetype index) {
             const QString id = input.plan.nodes[index].id;
-            static const QRegularExpression digits(u"\\d+\\z"_s);
-            const QString idWithoutDigits = QString(id).remove(digits);
+            static const QRegularExpression trailingDigitsPattern(u"\\d+\\z"_s);
+            const QString idWithoutDigits = QString(id).remove(trailingDigitsPattern);
             const QString newId = makeUniqueNodeId(
                 input.plan, index, idWithoutDigits.isEmpty() ? u"node2"_s : idWithoutDigits + u'2');
             issues.add(nodeKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
@@ -124,19 +124,20 @@ void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 
 void checkMissingNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    if (plan.nodes[index].ip.isEmpty() && plan.cluster.membership == Membership::Wka)
+    if (plan.nodes[index].ip.isEmpty() && plan.cluster.membership == Membership::WellKnownAddresses)
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("The address of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("The other nodes connect to this address."),
                    manualFix(Text::tr("Enter the IPv4 address of the node")));
 }
 
-/// Reports a loopback address. A node announces its address (localMemberHost) to the other nodes,
-/// which connect to it (facts: clustering, addresses).
+/// Reports a node with a loopback address. The node announces this address (localMemberHost) to the
+/// other nodes, which would then connect to their own host (facts: clustering, addresses).
 void checkLoopbackNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString ip = plan.nodes[index].ip.trimmed();
-    if (isLoopback(ip) && !isStandalone(plan) && plan.cluster.membership == Membership::Wka)
+    if (isLoopback(ip) && !isStandalone(plan) &&
+        plan.cluster.membership == Membership::WellKnownAddresses)
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("%1 has the loopback address %2").arg(nodeLabel(plan, index), ip),
                    Text::tr("Other nodes cannot reach it there."),
@@ -154,17 +155,18 @@ void checkUnusableNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &
                    manualFix(Text::tr("Enter the node's own address")));
 }
 
-/// Reports a node address that is not an IP address, unless all nodes use valid host names.
-/// Hazelcast rejects connections in a cluster that mixes both forms (facts: clustering, addresses).
+/// Reports a node whose address is a host name instead of an IP address. Host names are allowed if
+/// they are valid and all nodes use them, because Hazelcast rejects connections only in a cluster
+/// that mixes both forms (facts: clustering, addresses).
 void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const auto usesHostName = [](const NodePlan &node) {
+    const auto hasHostNameAsAddress = [](const NodePlan &node) {
         const QString ip = node.ip.trimmed();
         return !ip.isEmpty() && !isIpv4(ip) && !isLoopback(ip);
     };
     const QString ip = plan.nodes[index].ip.trimmed();
-    if (!usesHostName(plan.nodes[index]) ||
-        (isHostName(ip) && std::ranges::all_of(plan.nodes, usesHostName)))
+    if (!hasHostNameAsAddress(plan.nodes[index]) ||
+        (isHostName(ip) && std::ranges::all_of(plan.nodes, hasHostNameAsAddress)))
         return;
     const auto hostEntry = std::ranges::find_if(plan.hosts, [&ip](const HostEntry &host) {
         return host.name == ip && isIpv4(host.address);
@@ -199,15 +201,15 @@ void checkMissingNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
 
 void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const auto reportIfInvalid = [&](QLatin1StringView key, const QString &name) {
+    const auto reportInvalidHostName = [&](QLatin1StringView key, const QString &name) {
         if (name.isEmpty() || (isHostName(name.trimmed()) && !name.contains(u'_')))
             return;
         issues.add(nodeKey(index, key), Text::tr("\"%1\" is not a valid host name").arg(name),
                    Text::tr("Use only letters, digits, hyphens and dots."),
                    manualFix(Text::tr("Enter a host name")));
     };
-    reportIfInvalid("hostName"_L1, plan.nodes[index].hostName);
-    reportIfInvalid("managementHostName"_L1, plan.nodes[index].managementHostName);
+    reportInvalidHostName("hostName"_L1, plan.nodes[index].hostName);
+    reportInvalidHostName("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
 void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
@@ -254,9 +256,9 @@ void checkHomePathIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &i
 /// the path, so the server would not start.
 void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    static const QRegularExpression whitespace(u"\\s"_s);
+    static const QRegularExpression whitespacePattern(u"\\s"_s);
     const QString home = plan.nodes[index].home.trimmed();
-    if (home.contains(whitespace))
+    if (home.contains(whitespacePattern))
         issues.add(nodeKey(index, "home"_L1),
                    Text::tr("The installation folder of %1 has a space in its path")
                        .arg(nodeLabel(plan, index)),
@@ -266,21 +268,22 @@ void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &iss
 
 void checkDuplicateHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const qsizetype other =
+    const qsizetype conflictingNodeIndex =
         findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
             return !b.home.isEmpty() && !b.ip.isEmpty() && a.ip == b.ip &&
                    QDir::cleanPath(a.home) == QDir::cleanPath(b.home);
         });
-    if (other < 0)
+    if (conflictingNodeIndex < 0)
         return;
     issues.add(nodeKey(index, "home"_L1),
                Text::tr("%1 and %2 have the same installation folder on %3")
-                   .arg(nodeLabel(plan, other), nodeLabel(plan, index), plan.nodes[index].ip),
+                   .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
+                        plan.nodes[index].ip),
                Text::tr("Each node needs its own installation folder."),
                manualFix(Text::tr("Enter a different folder for each node")));
 }
 
-Fix defaultLocalDatabaseFix(const ClusterPlan &plan, qsizetype index)
+Fix suggestedDatabaseNameFix(const ClusterPlan &plan, qsizetype index)
 {
     const QString name = suggestLocalDatabaseName(plan, index);
     return nodeFix(Text::tr("Use %1").arg(name), index,
@@ -294,52 +297,53 @@ void checkMissingLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues 
         issues.add(nodeKey(index, "database"_L1),
                    Text::tr("The database of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("Each node needs its own database for the local registry."),
-                   defaultLocalDatabaseFix(plan, index));
+                   suggestedDatabaseNameFix(plan, index));
 }
 
 void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString name = plan.nodes[index].database;
-    if (!name.isEmpty() && !isDatabaseName(name.trimmed()))
+    if (!name.isEmpty() && !isValidDatabaseName(name.trimmed()))
         issues.add(nodeKey(index, "database"_L1),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
-                   defaultLocalDatabaseFix(plan, index));
+                   suggestedDatabaseNameFix(plan, index));
 }
 
 void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const qsizetype other =
+    const qsizetype conflictingNodeIndex =
         findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
             return !b.database.isEmpty() && a.database == b.database &&
                    a.databaseSchema == b.databaseSchema && a.databaseUrl == b.databaseUrl;
         });
-    if (other < 0)
+    if (conflictingNodeIndex < 0)
         return;
     issues.add(nodeKey(index, "database"_L1),
                Text::tr("%1 and %2 share the database %3")
-                   .arg(nodeLabel(plan, other), nodeLabel(plan, index), plan.nodes[index].database),
+                   .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
+                        plan.nodes[index].database),
                Text::tr("Each node needs its own database for the local registry."),
-               defaultLocalDatabaseFix(plan, index));
+               suggestedDatabaseNameFix(plan, index));
 }
 
 void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString name = plan.nodes[index].database;
     const Database localRegistry = localRegistryDatabase(plan, plan.nodes[index]);
-    const auto isSameAsLocalRegistry = [&](const SharedDatabase &shared) {
+    const auto sharesLocalRegistryDatabase = [&](const SharedDatabase &shared) {
         const Database &database = plan.databases.*shared.member;
         return database.name == name && database.schema == localRegistry.schema &&
                database.url == localRegistry.url &&
                &plan.connectionOf(database) == &plan.connectionOf(localRegistry);
     };
-    if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), isSameAsLocalRegistry))
+    if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), sharesLocalRegistryDatabase))
         return;
     issues.add(nodeKey(index, "database"_L1),
                Text::tr("%1 uses the shared database %2 for its local registry")
                    .arg(nodeLabel(plan, index), name),
                Text::tr("Its data would mix with the data that all nodes share."),
-               defaultLocalDatabaseFix(plan, index));
+               suggestedDatabaseNameFix(plan, index));
 }
 
 void checkPasswordInLocalDatabaseUrl(const ClusterPlan &plan, qsizetype index, Issues &issues)

@@ -14,7 +14,7 @@ namespace {
 
 /// The contents of a product pack or installation folder, together with the name and the setting
 /// path (such as "nodes/1/home") to use when reporting its issues.
-struct InspectedPack {
+struct InspectedPackOrHome {
     const PackSurvey &contents;
     QString planKey;
     /// The name to use in messages, such as "The product pack" or "The installation folder of
@@ -26,21 +26,22 @@ struct InspectedPack {
     bool isInstallationFolder() const { return nodeIndex >= 0; }
 };
 
-/// Returns the product pack and the installation folders that contain the plan's product.
-std::vector<InspectedPack> inspectedPacksOf(const RuleInput &input)
+/// Returns one entry for the product pack and one for each installation folder. Omits any that are
+/// unusable or contain a different product than the plan.
+std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
 {
-    std::vector<InspectedPack> packs;
+    std::vector<InspectedPackOrHome> packs;
     if (input.profile == nullptr)
         return packs;
-    const auto addIfMatchesProduct = [&](const PackSurvey &contents, const QString &planKey,
+    const auto addIfMatchesProduct = [&](const PackSurvey &packSurvey, const QString &planKey,
                                          const QString &name, qsizetype nodeIndex) {
-        if (contents.isUsable() && contents.productId == input.profile->id)
-            packs.push_back({contents, planKey, name, nodeIndex});
+        if (packSurvey.isUsable() && packSurvey.productId == input.profile->id)
+            packs.push_back({packSurvey, planKey, name, nodeIndex});
     };
     if (input.packs.source)
         addIfMatchesProduct(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
         if (home != input.packs.homes.constEnd())
             addIfMatchesProduct(
                 *home, nodeKey(i, "home"_L1),
@@ -79,11 +80,11 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 
 void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPack &pack : inspectedPacksOf(input))
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
         if (!pack.isInstallationFolder() && !pack.contents.missingFiles.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 is missing in the product pack")
-                           .arg(summarizeNames(pack.contents.missingFiles)),
+                           .arg(joinFirstFewNames(pack.contents.missingFiles)),
                        Text::tr("The nodes need this file."),
                        manualFix(Text::tr("Use the original pack, as downloaded")));
 }
@@ -93,7 +94,7 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
         if (home == input.packs.homes.constEnd())
             continue;
         const bool differsFromPlannedProduct =
@@ -104,7 +105,7 @@ void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
             !home->isUsable() ? home->problem
             : differsFromPlannedProduct
                 ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
-                : Text::tr("%1 is missing.").arg(summarizeNames(home->missingFiles));
+                : Text::tr("%1 is missing.").arg(joinFirstFewNames(home->missingFiles));
         issues.add(nodeKey(i, "home"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
                        .arg(nodeLabel(input.plan, i), productTitleOf(input.plan.product)),
@@ -117,7 +118,7 @@ void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
 void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 {
     QHash<QByteArray, qsizetype> nodeIndexByIndexerId;
-    for (const InspectedPack &pack : inspectedPacksOf(input)) {
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
         if (!pack.contents.nodeId)
             continue;
         const QString detail = Text::tr("Indexers treat nodes with the same ID as one node.");
@@ -149,9 +150,9 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 
 /// Reports a wso2carbon.pid file, which the server creates when it starts. The file indicates a
 /// running server, or a product pack that is no longer freshly unpacked.
-void checkPidFiles(const RuleInput &input, Issues &issues)
+void checkServerWasStarted(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPack &pack : inspectedPacksOf(input)) {
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
         if (!pack.contents.processId || (pack.isInstallationFolder() && !pack.contents.isRunning))
             continue;
         if (pack.contents.isRunning)
@@ -172,7 +173,7 @@ void checkPidFiles(const RuleInput &input, Issues &issues)
 /// (facts: clustering, hazelcast.xml).
 void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPack &pack : inspectedPacksOf(input))
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
         if (!pack.contents.hazelcastXml.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 has a hazelcast.xml, which overrides the members of this plan")
@@ -181,11 +182,11 @@ void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Remove %1").arg(pack.contents.hazelcastXml)));
 }
 
-/// Reports invalid or duplicate datasource files. The server loads every *-datasources.xml, and
-/// each datasource name may occur only once (facts: files, datasource files).
+/// Reports invalid or duplicate datasource files. The WSO2 server loads every *-datasources.xml,
+/// and each datasource name may occur only once (facts: files, datasource files).
 void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPack &pack : inspectedPacksOf(input))
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
         for (const InvalidDatasourceFile &invalidFile : pack.contents.invalidDatasourceFiles)
             issues.add(
                 pack.planKey,
@@ -194,7 +195,7 @@ void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
                           .arg(pack.name, invalidFile.file)
                     : Text::tr("%1: the server also loads %2, which defines %3 again")
                           .arg(pack.name, invalidFile.file,
-                               summarizeNames(invalidFile.duplicateDatasourceNames)),
+                               joinFirstFewNames(invalidFile.duplicateDatasourceNames)),
                 Text::tr("The server loads every *-datasources.xml in that folder, and no further "
                          "datasource after such an error."),
                 manualFix(Text::tr(
@@ -204,7 +205,7 @@ void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
     const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
-    for (const InspectedPack &pack : inspectedPacksOf(input))
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
         if (!pack.contents.databasesWithoutInsertQuery.filter(server, Qt::CaseInsensitive)
                  .isEmpty())
             issues.add(
@@ -224,18 +225,18 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 /// (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.cluster.membership != Membership::Keep)
+    if (input.plan.cluster.membership != Membership::KeepExisting)
         return;
     const auto startsFromProductPack = [&input](const NodePlan &node) {
         return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
                input.packs.homes.value(node.home).editedFiles.isEmpty();
     };
-    for (const InspectedPack &pack : inspectedPacksOf(input)) {
-        const bool isUsedByPlan =
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
+        const bool suppliesNodeConfiguration =
             pack.isInstallationFolder()
                 ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
                 : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
-        if (isUsedByPlan && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
+        if (suppliesNodeConfiguration && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
@@ -245,9 +246,10 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reminds the user that a two-node cluster uses a third server for its quorum. DAS Setup does not
-/// configure that server, so the user must update it manually (facts: clustering, split brain).
-void checkQuorumServerNotInPlan(const RuleInput &input, Issues &issues)
+/// Reminds the user that this two-node cluster relies on a third server to prevent split brain.
+/// That server is not in the plan, so the user must repeat any change of the cluster domain or of a
+/// node address there (facts: clustering, split brain).
+void checkUnplannedSplitBrainArbiter(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
         std::ranges::any_of(input.packs.homes, &PackSurvey::isQuorumEnabled))
@@ -260,13 +262,13 @@ void checkQuorumServerNotInPlan(const RuleInput &input, Issues &issues)
 /// Reports a plan that gives the config registry a separate database although the nodes have
 /// already run. Such nodes ignore the new database and keep using the old one
 /// (facts: registry, changed mounts).
-void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
+void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
-    const auto keepsOldRegistryMount = [](const PackSurvey &home) {
+    const auto remembersCurrentRegistryMount = [](const PackSurvey &home) {
         return home.registryMountsShareInstance && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
-        std::ranges::any_of(input.packs.homes, keepsOldRegistryMount))
+        std::ranges::any_of(input.packs.homes, remembersCurrentRegistryMount))
         issues.add(u"databases/configRegistry/name"_s,
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
@@ -275,11 +277,11 @@ void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 
 /// Reports receivers with different mail settings. The settings must match, because either receiver
 /// may send the alert emails after a failover (facts: event processing, alerts).
-void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
+void checkReceiverMailSettingsMatch(const RuleInput &input, Issues &issues)
 {
-    const InspectedPack *first = nullptr;
-    const std::vector<InspectedPack> packs = inspectedPacksOf(input);
-    for (const InspectedPack &pack : packs) {
+    const InspectedPackOrHome *first = nullptr;
+    const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
+    for (const InspectedPackOrHome &pack : packs) {
         if (!pack.isInstallationFolder() ||
             !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
             continue;
@@ -300,13 +302,13 @@ void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 /// folders are skipped, because they are expected to be configured.
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPack &pack : inspectedPacksOf(input)) {
+    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
         if (pack.isInstallationFolder() ||
             (pack.contents.editedFiles.isEmpty() && !pack.contents.containsNodeBundle))
             continue;
         const QString changeSummary = pack.contents.editedFiles.isEmpty()
                                           ? Text::tr("it contains a das-setup folder")
-                                          : summarizeNames(pack.contents.editedFiles);
+                                          : joinFirstFewNames(pack.contents.editedFiles);
         issues.add(pack.planKey,
                    Text::tr("The product pack was configured before: %1").arg(changeSummary),
                    Text::tr("Every node would get these settings, unless the plan changes them."),
@@ -315,62 +317,64 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns true if at least one node uses the jars in `pack`. A node that is set to copy the files
-/// of another node uses that node's jars instead.
-bool suppliesJarsToNode(const RuleInput &input, const InspectedPack &pack)
+/// Returns true if at least one node uses the jars in `pack`. A new node that has a template node
+/// (NodePlan::templateNodeId) gets its jars from the template instead.
+bool suppliesJarsToNode(const RuleInput &input, const InspectedPackOrHome &pack)
 {
     if (pack.isInstallationFolder())
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
                !pack.contents.editedFiles.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
-        return !input.packs.homes.contains(node.filesPath()) && node.templateNodeId.isEmpty();
+        return !input.packs.homes.contains(node.snapshotOrHomePath()) &&
+               node.templateNodeId.isEmpty();
     });
 }
 
 /// A group of product packs or installation folders that lack the same jars.
 struct MissingJarGroup {
-    QString missingJars;
-    QList<const InspectedPack *> packs;
+    QString missingJarsText;
+    QList<const InspectedPackOrHome *> packs;
 
     bool hasSinglePack() const { return packs.size() == 1; }
     /// Returns the path of the setting that the issue should point to. This is a path such as
-    /// "nodes/1/home" if the group is a single installation folder, and `groupPlanKey` otherwise.
-    QString planKey(const QString &groupPlanKey) const
+    /// "nodes/1/home" if the group is a single installation folder, and `fallbackPlanKey`
+    /// otherwise.
+    QString planKey(const QString &fallbackPlanKey) const
     {
         return hasSinglePack() && packs.first()->isInstallationFolder() ? packs.first()->planKey
-                                                                        : groupPlanKey;
+                                                                        : fallbackPlanKey;
     }
     /// Returns the subject of the message, such as "The installation folder of receiver1".
-    QString messageSubject(const ClusterPlan &plan) const
+    QString describePacks(const ClusterPlan &plan) const
     {
         QStringList nodes;
-        for (const InspectedPack *pack : packs)
+        for (const InspectedPackOrHome *pack : packs)
             nodes.append(pack->isInstallationFolder() ? nodeLabel(plan, pack->nodeIndex)
                                                       : pack->name);
         return hasSinglePack()
                    ? packs.first()->name
-                   : Text::tr("The installation folders of %1").arg(summarizeNames(nodes));
+                   : Text::tr("The installation folders of %1").arg(joinFirstFewNames(nodes));
     }
 };
 
 /// Groups the packs that lack the same jars, so that each group needs only one issue. Packs that
 /// lack nothing are omitted. The product pack is never grouped with installation folders.
 QList<MissingJarGroup>
-groupByMissingJars(const RuleInput &input, const std::vector<InspectedPack> &packs,
-                   const std::function<QString(const InspectedPack &)> &describeMissingJars)
+groupByMissingJars(const RuleInput &input, const std::vector<InspectedPackOrHome> &packs,
+                   const std::function<QString(const InspectedPackOrHome &)> &describeMissingJars)
 {
     QList<MissingJarGroup> groups;
-    for (const InspectedPack &pack : packs) {
-        const QString missingJars =
+    for (const InspectedPackOrHome &pack : packs) {
+        const QString missingJarsText =
             suppliesJarsToNode(input, pack) ? describeMissingJars(pack) : QString();
         const auto existingGroup = std::ranges::find_if(groups, [&](const MissingJarGroup &group) {
-            return group.missingJars == missingJars &&
+            return group.missingJarsText == missingJarsText &&
                    group.packs.first()->isInstallationFolder() == pack.isInstallationFolder();
         });
-        if (missingJars.isEmpty())
+        if (missingJarsText.isEmpty())
             continue;
         if (existingGroup == groups.end())
-            groups.append({missingJars, {&pack}});
+            groups.append({missingJarsText, {&pack}});
         else
             existingGroup->packs.append(&pack);
     }
@@ -380,18 +384,19 @@ groupByMissingJars(const RuleInput &input, const std::vector<InspectedPack> &pac
 void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
-        const std::vector<InspectedPack> packs = inspectedPacksOf(input);
-        const auto missingDriverOf = [&](const InspectedPack &pack) {
+        const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
+        const auto describeMissingDriver = [&](const InspectedPackOrHome &pack) {
             const bool hasDriver =
                 pack.contents.driverJarByDatabaseType.contains(connection.type->name);
             return hasDriver ? QString() : QString(connection.type->title);
         };
-        for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingDriverOf)) {
+        for (const MissingJarGroup &group :
+             groupByMissingJars(input, packs, describeMissingDriver)) {
             issues.add(
                 group.planKey(connectionPlanKey(connection, "driverJar"_L1)),
                 (group.hasSinglePack() ? Text::tr("%1 has no %2 driver")
                                        : Text::tr("%1 have no %2 driver"))
-                    .arg(group.messageSubject(input.plan), group.missingJars),
+                    .arg(group.describePacks(input.plan), group.missingJarsText),
                 Text::tr(
                     "This version loads the %1 driver from %2. Without it, no datasource connects.")
                     .arg(connection.type->driverJarPrefix, input.profile->driverFolder),
@@ -400,24 +405,25 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports missing SVN client libraries. Without them, the server falls back to the `svn` program,
-/// which silently commits no new files with Subversion 1.10 or later
-/// (facts: subversion, client libraries).
+/// Reports missing SVN client libraries. Without them, the WSO2 server falls back to the `svn`
+/// program. With Subversion 1.10 or later, new files are then never committed, and no error is
+/// shown (facts: subversion, client libraries).
 void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
         return;
     const QStringList &jars = input.plan.deploymentSync.clientJars;
-    const std::vector<InspectedPack> packs = inspectedPacksOf(input);
-    const auto missingSvnJarsOf = [&](const InspectedPack &pack) {
+    const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
+    const auto missingSvnJarsOf = [&](const InspectedPackOrHome &pack) {
         return jarFileNames(missingSvnJars(jars + pack.contents.installedJarNames)).join(u", "_s);
     };
     for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingSvnJarsOf)) {
         issues.add(group.planKey(u"deploymentSync/clientJars"_s),
                    (group.hasSinglePack() ? Text::tr("%1 needs SVN client libraries")
                                           : Text::tr("%1 need SVN client libraries"))
-                       .arg(group.messageSubject(input.plan)),
-                   Text::tr("Without them, nothing is synchronized.") + u' ' + group.missingJars,
+                       .arg(group.describePacks(input.plan)),
+                   Text::tr("Without them, nothing is synchronized.") + u' ' +
+                       group.missingJarsText,
                    missingSvnClientFix(input));
     }
 }
@@ -428,16 +434,17 @@ constexpr Rule kPackRules[] = {
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
     {"pack.home", Severity::Warning, checkInstallationHasProduct, "versions, product packs"},
     {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
-    {"pack.pid", Severity::Warning, checkPidFiles, "launcher, process id"},
+    {"pack.pid", Severity::Warning, checkServerWasStarted, "launcher, process id"},
     {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverride, "clustering, hazelcast.xml"},
     {"pack.datasources", Severity::Warning, checkConflictingDatasourceFiles,
      "files, datasource files"},
     {"pack.store-queries", Severity::Warning, checkMissingRecordStoreQueries,
      "databases, older settings"},
     {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members"},
-    {"pack.quorum", Severity::Hint, checkQuorumServerNotInPlan, "clustering, split brain"},
-    {"pack.mount", Severity::Warning, checkMovedConfigRegistry, "registry, changed mounts"},
-    {"pack.mail", Severity::Warning, checkReceiverMailSettings, "event processing, alerts"},
+    {"pack.quorum", Severity::Hint, checkUnplannedSplitBrainArbiter, "clustering, split brain"},
+    {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
+     "registry, changed mounts"},
+    {"pack.mail", Severity::Warning, checkReceiverMailSettingsMatch, "event processing, alerts"},
     {"pack.configured", Severity::Warning, checkPreconfiguredProductPack,
      "versions, product packs"},
     {"pack.driver", Severity::Warning, checkDriversMissingFromPacks, "databases, drivers"},

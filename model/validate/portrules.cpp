@@ -26,7 +26,8 @@ struct PortCollision {
 };
 
 /// Returns the ports that occur in both lists. A collision of two Hazelcast ports is omitted,
-/// because checkDuplicateClusterPorts() reports it. The result points into the lists.
+/// because checkDuplicateClusterPorts() reports it. The result holds pointers to elements of `left`
+/// and `right`, so both lists must outlive it.
 QList<PortCollision> findPortCollisions(const QList<EffectivePort> &left,
                                         const QList<EffectivePort> &right)
 {
@@ -64,7 +65,7 @@ QString joinPortNumbers(const QList<int> &portNumbers)
     return texts.join(u", "_s);
 }
 
-QList<int> collidingPortNumbers(const QList<PortCollision> &collisions)
+QList<int> distinctPortNumbers(const QList<PortCollision> &collisions)
 {
     QList<int> portNumbers;
     for (const PortCollision &collision : collisions)
@@ -73,7 +74,7 @@ QList<int> collidingPortNumbers(const QList<PortCollision> &collisions)
     return portNumbers;
 }
 
-Fix freeClusterPortFix(const RuleInput &input, qsizetype index)
+Fix unusedClusterPortFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> port = FreePorts(input.plan, input.profile).findFreeClusterPort(index);
     if (!port)
@@ -83,7 +84,7 @@ Fix freeClusterPortFix(const RuleInput &input, qsizetype index)
         index, [value = *port](NodePlan &node) { node.port = value; });
 }
 
-Fix freePortOffsetFix(const RuleInput &input, qsizetype index)
+Fix unusedPortOffsetFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset =
         FreePorts(input.plan, input.profile).findFreePortOffset(index);
@@ -100,7 +101,7 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
         if (!isPort(input.plan.nodes[i].port))
             issues.add(nodeKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
-                       Text::tr("Enter a port from 1 to 65535."), freeClusterPortFix(input, i));
+                       Text::tr("Enter a port from 1 to 65535."), unusedClusterPortFix(input, i));
 }
 
 /// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
@@ -118,7 +119,7 @@ void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
                                 QString::number(nodes[j].port)),
                        Text::tr("Hazelcast would move one of them to another port, where other "
                                 "nodes cannot find it."),
-                       freeClusterPortFix(input, j));
+                       unusedClusterPortFix(input, j));
             break;
         }
     }
@@ -163,8 +164,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
                    Text::tr("%1 opens %2 twice")
                        .arg(nodeLabel(input.plan, i), joinPortNumbers(portNumbers)),
                    Text::tr("Two of its services use this port."),
-                   involvesClusterPort ? freeClusterPortFix(input, i)
-                                       : freePortOffsetFix(input, i));
+                   involvesClusterPort ? unusedClusterPortFix(input, i)
+                                       : unusedPortOffsetFix(input, i));
     }
 }
 
@@ -173,41 +174,41 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
 QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
                          qsizetype secondNodeIndex, const QList<PortCollision> &collisions)
 {
-    const PortCollision &first = collisions.first();
+    const PortCollision &firstCollision = collisions.first();
     const QString serviceNamesText =
-        first.left->description == first.right->description
-            ? first.left->description
-            : first.left->description + u", "_s + first.right->description;
-    const QString portText = u"%1:%2 (%3)"_s.arg(plan.nodes[secondNodeIndex].ip,
-                                                 QString::number(first.number()), serviceNamesText);
+        firstCollision.left->description == firstCollision.right->description
+            ? firstCollision.left->description
+            : firstCollision.left->description + u", "_s + firstCollision.right->description;
+    const QString portText = u"%1:%2 (%3)"_s.arg(
+        plan.nodes[secondNodeIndex].ip, QString::number(firstCollision.number()), serviceNamesText);
     const QString left = nodeLabel(plan, firstNodeIndex);
     const QString right = nodeLabel(plan, secondNodeIndex);
-    const qsizetype additionalCollisionCount = collidingPortNumbers(collisions).size() - 1;
+    const qsizetype additionalCollisionCount = distinctPortNumbers(collisions).size() - 1;
     if (additionalCollisionCount == 0)
         return Text::tr("%1 and %2 both open %3").arg(left, right, portText);
     return Text::tr("%1 and %2 both open %3, and further ports: %4")
         .arg(left, right, portText, QString::number(additionalCollisionCount));
 }
 
-/// Reports the ports that two nodes on the same host both open. `left` and `right` are node
-/// indexes. `reportedPorts` collects the port numbers that have been reported, to avoid duplicate
-/// issues.
-void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
+/// Reports the ports that two nodes on the same host both open. `leftNodeIndex` and
+/// `rightNodeIndex` are node indexes. `reportedPorts` collects the port numbers that have been
+/// reported, to avoid duplicate issues.
+void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizetype rightNodeIndex,
                         QSet<int> &reportedPorts, Issues &issues)
 {
-    QList<PortCollision> leftClusterPortCollisions;
-    QList<PortCollision> rightClusterPortCollisions;
+    QList<PortCollision> leftNodeHazelcastCollisions;
+    QList<PortCollision> rightNodeHazelcastCollisions;
     QList<PortCollision> portOffsetCollisions;
     for (const PortCollision &collision :
-         findPortCollisions(input.ports[left], input.ports[right])) {
+         findPortCollisions(input.ports[leftNodeIndex], input.ports[rightNodeIndex])) {
         if (isHazelcastPort(*collision.left))
-            leftClusterPortCollisions.append(collision);
+            leftNodeHazelcastCollisions.append(collision);
         else if (isHazelcastPort(*collision.right))
-            rightClusterPortCollisions.append(collision);
+            rightNodeHazelcastCollisions.append(collision);
         else if (!reportedPorts.contains(collision.number()))
             portOffsetCollisions.append(collision);
     }
-    for (const int number : collidingPortNumbers(portOffsetCollisions))
+    for (const int number : distinctPortNumbers(portOffsetCollisions))
         reportedPorts.insert(number);
     // The port offset does not apply to the Hazelcast port, so a collision of that port can only be
     // resolved by choosing another Hazelcast port.
@@ -216,20 +217,21 @@ void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
         if (!collisions.isEmpty())
             issues.add(
                 nodeKey(nodeIndex, "port"_L1),
-                collisionMessage(input.plan, left, right, collisions),
+                collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
-                freeClusterPortFix(input, nodeIndex));
+                unusedClusterPortFix(input, nodeIndex));
     };
-    reportClusterPortCollisions(leftClusterPortCollisions, left);
-    reportClusterPortCollisions(rightClusterPortCollisions, right);
+    reportClusterPortCollisions(leftNodeHazelcastCollisions, leftNodeIndex);
+    reportClusterPortCollisions(rightNodeHazelcastCollisions, rightNodeIndex);
     if (!portOffsetCollisions.isEmpty())
-        issues.add(nodeKey(right, "portOffset"_L1),
-                   collisionMessage(input.plan, left, right, portOffsetCollisions),
-                   Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
-                            "need different port offsets.")
-                       .arg(joinPortNumbers(collidingPortNumbers(portOffsetCollisions))),
-                   freePortOffsetFix(input, right));
+        issues.add(
+            nodeKey(rightNodeIndex, "portOffset"_L1),
+            collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, portOffsetCollisions),
+            Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
+                     "need different port offsets.")
+                .arg(joinPortNumbers(distinctPortNumbers(portOffsetCollisions))),
+            unusedPortOffsetFix(input, rightNodeIndex));
 }
 
 /// Reports port collisions between nodes on the same host. If three nodes open the same port, the

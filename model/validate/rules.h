@@ -26,7 +26,7 @@ private:
 
     /// If a setting is reported for containing an IPv6 address, removes the other issues of that
     /// setting. They would misleadingly call the address an invalid host name.
-    void removeIssuesHiddenByIpv6();
+    void removeMisleadingIpv6Issues();
 
     QString m_ruleId;
     Severity m_severity = Severity::Error;
@@ -38,14 +38,14 @@ private:
 struct RuleInput {
     const ClusterPlan &plan;
     const ProductProfile *profile = nullptr;
-    /// The ports of each node, in plan order. The lists are empty if `profile` is null.
+    /// One list of ports for each node, in plan order. Each list is empty if `profile` is null.
     QList<QList<EffectivePort>> ports;
     const PackSurveys &packs;
     QList<PlanValue> values;
 
     /// Returns true if the contents of the product pack, or of all installation folders, are known.
     /// Only then can a rule determine which jars are missing.
-    bool hasInspectedPacks() const;
+    bool areInstalledJarsKnown() const;
     /// Returns the properties of the jar at `path`. If the jar has not been inspected, the
     /// properties are inferred from its file name.
     JarInfo jar(const QString &path) const;

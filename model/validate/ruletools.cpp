@@ -29,7 +29,7 @@ QString nodeLabel(const ClusterPlan &plan, qsizetype index)
     return id.isEmpty() ? Text::tr("node %1").arg(index + 1) : id;
 }
 
-QString summarizeNames(const QStringList &names)
+QString joinFirstFewNames(const QStringList &names)
 {
     // Show three names and "and N more". A list of exactly four is shown in full, because "and 1
     // more" would save no space.
@@ -50,13 +50,15 @@ Fix manualFix(QString label)
 }
 
 Fix absolutePathFix(const QString &path,
-                    const std::function<void(ClusterPlan &, const QString &)> &setPath)
+                    const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath)
 {
     if (path.startsWith(u'~'))
         return manualFix(Text::tr("Enter the full path"));
     const QString absolutePath = u'/' + path;
     return {Text::tr("Use %1").arg(absolutePath),
-            [absolutePath, setPath](ClusterPlan &plan) { setPath(plan, absolutePath); }};
+            [absolutePath, storeAbsolutePath](ClusterPlan &plan) {
+                storeAbsolutePath(plan, absolutePath);
+            }};
 }
 
 bool isIpv4(QStringView text)
@@ -103,7 +105,7 @@ bool isEndpoint(QStringView text)
            isPort(text.sliced(colonIndex + 1).toInt());
 }
 
-bool isDatabaseName(QStringView name)
+bool isValidDatabaseName(QStringView name)
 {
     static const QRegularExpression pattern(u"\\A[A-Za-z0-9_$-]{1,64}\\z"_s);
     return matches(pattern, name);
@@ -145,16 +147,16 @@ QString withoutUrlOption(const QString &urlOptions, const QString &name)
 bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
 {
     const auto isVersionInRange = [&version](const QVersionNumber &from,
-                                             const QVersionNumber &until) {
-        return version >= from && version < until;
+                                             const QVersionNumber &exclusiveEnd) {
+        return version >= from && version < exclusiveEnd;
     };
     return isVersionInRange({1, 8}, {2, 0}) || isVersionInRange({2, 4, 0}, {2, 4, 4}) ||
            version.majorVersion() >= 4;
 }
 
-// MariaDB's driver needs extra URL parameters for two reasons. Since version 2.4, it reports a
-// server name that the WSO2 products do not recognize. Since version 3, it rejects jdbc:mysql URLs
-// by default.
+// MariaDB's driver needs extra URL parameters for two reasons. Since version 2.4, its JDBC metadata
+// names the database product "MariaDB", which the WSO2 products do not recognize. Since version 3,
+// it rejects jdbc:mysql URLs by default.
 QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions)
 {
     if (isUnsupportedMariaDbDriver(version))

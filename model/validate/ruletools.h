@@ -17,16 +17,17 @@ QString nodeKey(qsizetype index, QLatin1StringView key);
 /// Returns the node's ID for use in a message, or a label such as "node 2" if the ID is empty.
 QString nodeLabel(const ClusterPlan &plan, qsizetype index);
 /// Joins `names` for a message and shortens a long list, as in "a, b, c and 4 more".
-QString summarizeNames(const QStringList &names);
+QString joinFirstFewNames(const QStringList &names);
 /// Returns an automatic correction that modifies the node at `index` by calling `apply`. The
 /// correction does nothing if that node no longer exists.
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply);
 /// Returns a fix that only instructs the user and cannot be applied automatically.
 Fix manualFix(QString label);
-/// Returns a correction that makes `path` absolute by prepending "/" and passes it to `setPath`. A
-/// path that starts with "~" cannot be corrected automatically, so the user is asked to do it.
+/// Returns a correction that makes `path` absolute by prepending "/" and passes it to
+/// `storeAbsolutePath`. A path that starts with "~" cannot be corrected automatically, so the user
+/// is asked to do it.
 Fix absolutePathFix(const QString &path,
-                    const std::function<void(ClusterPlan &, const QString &)> &setPath);
+                    const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath);
 
 /// Returns true if `text` is an IPv4 address in dotted decimal notation.
 bool isIpv4(QStringView text);
@@ -43,9 +44,10 @@ QString hostOf(QStringView endpoint);
 bool isEndpoint(QStringView text);
 /// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at
 /// most 64 letters, digits, underscores, hyphens and dollar signs.
-bool isDatabaseName(QStringView name);
-/// Returns true if the product's event tables have ten VARCHAR(4000) columns. This is the case for
-/// the analytics add-ons, such as API Manager Analytics, but not for WSO2 DAS.
+bool isValidDatabaseName(QStringView name);
+/// Returns true if the product's event tables have ten VARCHAR(4000) columns, which exceed MySQL's
+/// row size limit in a multi-byte character set. This is the case for the analytics add-ons, such
+/// as API Manager Analytics, but not for WSO2 DAS.
 bool hasWideEventTables(const ProductProfile &profile);
 /// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
 /// empty string if it is absent. Parameter names are case-insensitive.
@@ -59,7 +61,7 @@ bool isUnsupportedMariaDbDriver(const QVersionNumber &version);
 /// `urlOptions` lacks. Returns an empty list for an unsupported version.
 QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions);
 /// The path that WSO2's guides use for Spark's symbolic link to the installation folder.
-inline constexpr QLatin1StringView kDefaultSparkLink{"/home/das_symlink"};
+inline constexpr QLatin1StringView kDefaultSparkLinkPath{"/home/das_symlink"};
 /// Returns true if the installation folders of `nodes` have different paths. Ignores empty paths.
 bool haveDifferentHomePaths(const QList<NodePlan> &nodes);
 

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-Fix setMasterCountFix(qsizetype count)
+Fix sparkMasterCountFix(qsizetype count)
 {
     return {Text::tr("Use %1").arg(count),
             [count](ClusterPlan &plan) { plan.spark.masterCount = int(count); }};
@@ -28,14 +28,14 @@ void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
                        .arg(input.plan.spark.masterCount)
                        .arg(analyzerCount),
                    Text::tr("Spark waits for all its masters, so it would never start."),
-                   setMasterCountFix(analyzerCount));
+                   sparkMasterCountFix(analyzerCount));
 }
 
 void checkTooFewSparkMasters(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount < 1)
         issues.add(u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
-                   setMasterCountFix(
+                   sparkMasterCountFix(
                        std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
 }
 
@@ -43,7 +43,7 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount == 1 && input.plan.nodesWith(Role::Analyzer).size() > 1)
         issues.add(u"spark/masterCount"_s, Text::tr("No standby Spark master"),
-                   Text::tr("There are enough analyzers for two masters."), setMasterCountFix(2));
+                   Text::tr("There are enough analyzers for two masters."), sparkMasterCountFix(2));
 }
 
 void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
@@ -67,13 +67,13 @@ void checkMissingSparkLink(const RuleInput &input, Issues &issues)
         issues.add(u"spark/symbolicLink"_s,
                    Text::tr("The installation folders of the analyzers differ"),
                    Text::tr("Spark needs one path for all of them: a symbolic link."),
-                   {Text::tr("Use %1").arg(kDefaultSparkLink),
-                    [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
+                   {Text::tr("Use %1").arg(kDefaultSparkLinkPath),
+                    [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLinkPath; }});
 }
 
-/// Reports the first analyzer node that needs more symbolic links than the one set in the plan.
-/// Such links are needed if installation paths differ, because Spark uses one analyzer's path on
-/// all analyzers.
+/// Reports an analyzer node for which the plan's symbolic link is not enough. Spark uses one
+/// analyzer's installation path on all analyzers, so each differing path needs another link. Only
+/// the first such node is reported.
 void checkAnalyzerPathsNeedLinks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
@@ -104,8 +104,8 @@ void checkSparkLinkIsNotInstallPath(const RuleInput &input, Issues &issues)
         return;
     issues.add(u"spark/symbolicLink"_s, Text::tr("%1 is an installation folder").arg(link),
                Text::tr("The link cannot have the path of its target."),
-               {Text::tr("Use %1").arg(kDefaultSparkLink),
-                [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
+               {Text::tr("Use %1").arg(kDefaultSparkLinkPath),
+                [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLinkPath; }});
 }
 
 void checkSparkLinkOnSharedHost(const RuleInput &input, Issues &issues)

@@ -19,7 +19,7 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
     QStringList nodes;
     QString planKey;
     for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
         if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
             !isAffected(*home))
             continue;
@@ -28,7 +28,7 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
         nodes.append(nodeLabel(input.plan, i));
     }
     if (!nodes.isEmpty())
-        issues.add(planKey, message.arg(summarizeNames(nodes)), detail, manualFix(fix));
+        issues.add(planKey, message.arg(joinFirstFewNames(nodes)), detail, manualFix(fix));
 }
 
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
@@ -61,8 +61,8 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
     addIssueForAffectedNodes(
         input, issues,
         [](const PackSurvey &home) {
-            const bool usesDefaultPrivateKey = home.certificate && home.certificate->isStock;
-            return home.hasDefaultKeystorePassword && !usesDefaultPrivateKey;
+            const bool hasStockCertificate = home.certificate && home.certificate->isStock;
+            return home.hasDefaultKeystorePassword && !hasStockCertificate;
         },
         Text::tr("The keystore still has the default password, wso2carbon: %1"),
         Text::tr("Only the file permissions protect the key."), keyReplacementInstruction());
@@ -71,8 +71,8 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 void checkCertificateExpiry(const RuleInput &input, Issues &issues)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    // Advise the user to keep the private key when renewing the certificate, because Secure Vault
-    // could not decrypt the stored passwords with a new key (facts: vault, new key).
+    // The renewed certificate must use the same private key. Secure Vault has encrypted the stored
+    // passwords for that key and could not decrypt them with a new one (facts: vault, new key).
     const QString renewalInstruction = Text::tr(
         "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
     const auto hasExpiredCertificate = [&now](const PackSurvey &home) {

@@ -63,11 +63,12 @@ void checkDuplicateQuorumHosts(const RuleInput &input, Issues &issues)
 
 void checkEvenZooKeeperCount(const RuleInput &input, Issues &issues)
 {
-    const qsizetype count = input.plan.eventStore.zookeeperQuorum.size();
-    if (usesHBase(input) && count > 0 && count % 2 == 0)
+    const qsizetype zooKeeperServerCount = input.plan.eventStore.zookeeperQuorum.size();
+    if (usesHBase(input) && zooKeeperServerCount > 0 && zooKeeperServerCount % 2 == 0)
         issues.add(u"eventStore/zookeeperQuorum"_s,
-                   Text::tr("The quorum has an even number of hosts: %1").arg(count),
-                   Text::tr("It survives no more failures than a quorum of %1.").arg(count - 1),
+                   Text::tr("The quorum has an even number of hosts: %1").arg(zooKeeperServerCount),
+                   Text::tr("It survives no more failures than a quorum of %1.")
+                       .arg(zooKeeperServerCount - 1),
                    manualFix(Text::tr("Check whether a host is missing")));
 }
 
@@ -94,22 +95,22 @@ void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form host:port").arg(master), {}, fix);
 }
 
-/// Returns true if analytics-config.xml has already been customized for every node. In that case
-/// the index data stays in its current location, so the plan needs no HDFS address.
+/// Returns true if every node already has a customized analytics-config.xml. That file defines
+/// where the search index is stored, so the plan then needs no HDFS address for the index.
 bool areRecordStoresCustomized(const RuleInput &input)
 {
-    const auto hasCustomizedStores = [&input](const NodePlan &node) {
+    const auto hasEditedAnalyticsConfig = [&input](const NodePlan &node) {
         return std::ranges::any_of(
             input.packs.homes
                 .value(node.templateNodeId.isEmpty() ||
                                input.plan.node(node.templateNodeId) == nullptr
-                           ? node.filesPath()
-                           : input.plan.node(node.templateNodeId)->filesPath())
+                           ? node.snapshotOrHomePath()
+                           : input.plan.node(node.templateNodeId)->snapshotOrHomePath())
                 .editedFiles,
             [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };
     return !input.plan.nodes.isEmpty() &&
-           std::ranges::all_of(input.plan.nodes, hasCustomizedStores);
+           std::ranges::all_of(input.plan.nodes, hasEditedAnalyticsConfig);
 }
 
 void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
@@ -130,19 +131,19 @@ void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
 
 void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
 {
-    const QString hdfs = input.plan.eventStore.hdfs.trimmed();
+    const QString hdfsUrl = input.plan.eventStore.hdfs.trimmed();
     static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
-    const QRegularExpressionMatch match = pattern.match(hdfs);
-    if (!usesHdfs(input) || hdfs.isEmpty() ||
+    const QRegularExpressionMatch match = pattern.match(hdfsUrl);
+    if (!usesHdfs(input) || hdfsUrl.isEmpty() ||
         (match.hasMatch() && isHostName(match.captured(1)) &&
          (match.captured(2).isEmpty() || isPort(match.captured(2).toInt()))))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port"));
-    if (isEndpoint(hdfs))
-        fix = {Text::tr("Use hdfs://%1").arg(hdfs),
-               [hdfs](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://"_s + hdfs; }};
+    if (isEndpoint(hdfsUrl))
+        fix = {Text::tr("Use hdfs://%1").arg(hdfsUrl),
+               [hdfsUrl](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://"_s + hdfsUrl; }};
     issues.add(u"eventStore/hdfs"_s,
-               Text::tr("\"%1\" does not have the form hdfs://host:port").arg(hdfs), {}, fix);
+               Text::tr("\"%1\" does not have the form hdfs://host:port").arg(hdfsUrl), {}, fix);
 }
 
 void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
@@ -182,35 +183,36 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
     if (!usesHBase(input))
         return;
     const EventStorePlan &store = input.plan.eventStore;
-    QSet<QString> hostNamesToSkip;
+    QSet<QString> listedOrReportedHosts;
     for (const HostEntry &host : input.plan.hosts)
-        hostNamesToSkip.insert(host.name);
-    const auto reportIfUnlisted = [&](const QString &planKey, const QString &name,
-                                      const QString &instruction) {
+        listedOrReportedHosts.insert(host.name);
+    const auto reportMissingHostsEntry = [&](const QString &planKey, const QString &name,
+                                             const QString &instruction) {
         if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
-            hostNamesToSkip.contains(name))
+            listedOrReportedHosts.contains(name))
             return;
-        hostNamesToSkip.insert(name); // Report each host name only once.
+        listedOrReportedHosts.insert(name); // Report each host name only once.
         issues.add(
             planKey, Text::tr("%1 is not in the hosts table").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
             manualFix(instruction));
     };
     const QString addHostInstruction = Text::tr("Add it to the hosts table, or to DNS");
-    reportIfUnlisted(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()),
-                     addHostInstruction);
+    reportMissingHostsEntry(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()),
+                            addHostInstruction);
     for (const QString &name : store.zookeeperQuorum)
-        reportIfUnlisted(u"eventStore/zookeeperQuorum"_s, name.trimmed(), addHostInstruction);
+        reportMissingHostsEntry(u"eventStore/zookeeperQuorum"_s, name.trimmed(),
+                                addHostInstruction);
     const QUrl hdfs(store.hdfs.trimmed());
     if (usesHdfs(input))
-        reportIfUnlisted(u"eventStore/hdfs"_s, hdfs.host(),
-                         hdfs.port() > 0
-                             ? addHostInstruction
-                             : Text::tr("Add it to the hosts table. For an HA nameservice, enter "
-                                        "the active NameNode as hdfs://host:port"));
+        reportMissingHostsEntry(
+            u"eventStore/hdfs"_s, hdfs.host(),
+            hdfs.port() > 0 ? addHostInstruction
+                            : Text::tr("Add it to the hosts table. For an HA nameservice, enter "
+                                       "the active NameNode as hdfs://host:port"));
 }
 
-void checkHostsTableNames(const RuleInput &input, Issues &issues)
+void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.hosts.size(); ++i) {
         const QString name = input.plan.hosts[i].name;
@@ -245,11 +247,11 @@ void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkHostsTableAddresses(const RuleInput &input, Issues &issues)
+void checkInvalidHostEntryAddresses(const RuleInput &input, Issues &issues)
 {
     for (const HostEntry &host : input.plan.hosts) {
         const QString address = host.address.trimmed();
-        // Skip completely empty entries, because checkHostsTableNames() already reports them.
+        // Skip completely empty entries, because checkInvalidHostEntryNames() already reports them.
         const bool isEmptyHostEntry = address.isEmpty() && host.name.isEmpty();
         if (isIpv4(address) || isLoopback(address) || isEmptyHostEntry)
             continue;
@@ -262,7 +264,7 @@ void checkHostsTableAddresses(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkHostsTableLoopback(const RuleInput &input, Issues &issues)
+void checkLoopbackHostEntries(const RuleInput &input, Issues &issues)
 {
     for (const HostEntry &host : input.plan.hosts)
         if (isLoopback(host.address.trimmed()))
@@ -284,10 +286,11 @@ constexpr Rule kEventStoreRules[] = {
     {"hdfs.unused", Severity::Hint, checkUnusedHdfsSettings, "event store, hdfs"},
     {"hdfs.data-dir.not-absolute", Severity::Error, checkDfsDataDirIsAbsolute, "event store, hdfs"},
     {"hosts.unlisted", Severity::Warning, checkHadoopHostsInHostsTable, "clustering, host names"},
-    {"hosts.name.invalid", Severity::Error, checkHostsTableNames, "clustering, host names"},
+    {"hosts.name.invalid", Severity::Error, checkInvalidHostEntryNames, "clustering, host names"},
     {"hosts.name.duplicate", Severity::Error, checkHostsTableDuplicates, "clustering, host names"},
-    {"hosts.address.invalid", Severity::Error, checkHostsTableAddresses, "clustering, host names"},
-    {"hosts.address.loopback", Severity::Error, checkHostsTableLoopback, "clustering, host names"},
+    {"hosts.address.invalid", Severity::Error, checkInvalidHostEntryAddresses,
+     "clustering, host names"},
+    {"hosts.address.loopback", Severity::Error, checkLoopbackHostEntries, "clustering, host names"},
 };
 
 } // namespace

@@ -48,9 +48,9 @@ void checkMissingSvnUrlScheme(const RuleInput &input, Issues &issues)
                 [url](ClusterPlan &plan) { plan.deploymentSync.url = u"http://"_s + url; }});
 }
 
-/// Reports an svn+ssh URL, because the WSO2 server does not support that scheme
+/// Reports an svn+ssh URL, because WSO2's deployment synchronizer does not support that scheme
 /// (facts: subversion, repository).
-void checkSvnSshUrl(const RuleInput &input, Issues &issues)
+void checkUnsupportedSvnSsh(const RuleInput &input, Issues &issues)
 {
     if (usesSvn(input) && schemeOf(input.plan.deploymentSync.url) == "svn+ssh"_L1)
         issues.add(u"deploymentSync/url"_s, Text::tr("svn+ssh is not supported"),
@@ -110,7 +110,7 @@ void checkMissingSvnUser(const RuleInput &input, Issues &issues)
 
 /// Returns a correction that selects the first receiver as the node that commits to Subversion. If
 /// there is no receiver, it selects the first node.
-Fix commitOnReceiverFix(const ClusterPlan &plan)
+Fix receiverAsCommitterFix(const ClusterPlan &plan)
 {
     const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
     const QString id = receivers.isEmpty() ? plan.nodes.value(0).id : receivers.first().id;
@@ -125,16 +125,16 @@ void checkMissingSvnCommitter(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && input.plan.deploymentSync.autoCommitNode.isEmpty())
         issues.add(u"deploymentSync/autoCommitNode"_s, Text::tr("No node commits"),
                    Text::tr("Exactly one node must commit. It is usually a receiver."),
-                   commitOnReceiverFix(input.plan));
+                   receiverAsCommitterFix(input.plan));
 }
 
 void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
 {
-    const QString id = input.plan.deploymentSync.autoCommitNode;
-    if (usesSvn(input) && !id.isEmpty() && input.plan.node(id) == nullptr)
+    const QString committerNodeId = input.plan.deploymentSync.autoCommitNode;
+    if (usesSvn(input) && !committerNodeId.isEmpty() && input.plan.node(committerNodeId) == nullptr)
         issues.add(u"deploymentSync/autoCommitNode"_s,
-                   Text::tr("The node %1 does not exist").arg(id),
-                   Text::tr("No node would commit."), commitOnReceiverFix(input.plan));
+                   Text::tr("The node %1 does not exist").arg(committerNodeId),
+                   Text::tr("No node would commit."), receiverAsCommitterFix(input.plan));
 }
 
 void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
@@ -150,7 +150,7 @@ void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
         return;
     issues.add(
         u"deploymentSync/autoCommitNode"_s, Text::tr("%1 commits and is not a receiver").arg(id),
-        Text::tr("Receivers start first, so use one of them."), commitOnReceiverFix(input.plan));
+        Text::tr("Receivers start first, so use one of them."), receiverAsCommitterFix(input.plan));
 }
 
 /// Reports a plan without SVN client libraries. Nothing is synchronized without them, and the
@@ -158,7 +158,7 @@ void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
 void checkMissingSvnJars(const RuleInput &input, Issues &issues)
 {
     if (usesSvn(input) && input.plan.deploymentSync.clientJars.isEmpty() &&
-        !input.hasInspectedPacks())
+        !input.areInstalledJarsKnown())
         issues.add(u"deploymentSync/clientJars"_s, Text::tr("The SVN client libraries are missing"),
                    Text::tr("Without them, nothing is synchronized."), missingSvnClientFix(input));
 }
@@ -166,7 +166,7 @@ void checkMissingSvnJars(const RuleInput &input, Issues &issues)
 void checkIncompleteSvnJars(const RuleInput &input, Issues &issues)
 {
     const QStringList &jars = input.plan.deploymentSync.clientJars;
-    if (!usesSvn(input) || jars.isEmpty() || input.hasInspectedPacks())
+    if (!usesSvn(input) || jars.isEmpty() || input.areInstalledJarsKnown())
         return;
     if (const QStringList missing = jarFileNames(missingSvnJars(jars)); !missing.isEmpty())
         issues.add(u"deploymentSync/clientJars"_s, Text::tr("The SVN client libraries are missing"),
@@ -177,7 +177,7 @@ constexpr Rule kSyncRules[] = {
     {"sync.none", Severity::Hint, checkSynchronizationDisabled, "subversion, synchronizer"},
     {"sync.url.missing", Severity::Error, checkMissingSvnUrl, "subversion, repository"},
     {"sync.url.no-scheme", Severity::Error, checkMissingSvnUrlScheme, "subversion, repository"},
-    {"sync.url.svn-ssh", Severity::Error, checkSvnSshUrl, "subversion, repository"},
+    {"sync.url.svn-ssh", Severity::Error, checkUnsupportedSvnSsh, "subversion, repository"},
     {"sync.url.scheme", Severity::Error, checkUnsupportedSvnUrlScheme, "subversion, repository"},
     {"sync.url.placeholder", Severity::Error, checkPlaceholderSvnUrl, "subversion, repository"},
     {"sync.url.credentials", Severity::Error, checkCredentialsInSvnUrl, "subversion, repository"},

@@ -20,16 +20,16 @@ bool isControlCharacter(QChar c)
 
 /// Calls `visit(planKey, text)` for every free-text value of the plan, including
 /// each item of a list.
-void forEachTextValue(const RuleInput &input, const auto &visit)
+void forEachTextValue(const RuleInput &input, const auto &visitText)
 {
     for (const PlanValue &planValue : input.values) {
         if (!planValue.isText())
             continue;
         if (planValue.value.typeId() == QMetaType::QString)
-            visit(planValue.key, planValue.value.toString());
+            visitText(planValue.key, planValue.value.toString());
         else
             for (const QString &text : planValue.value.toStringList())
-                visit(planValue.key, text);
+                visitText(planValue.key, text);
     }
 }
 
@@ -48,8 +48,8 @@ Fix textTransformFix(const QString &label, const QString &planKey, void (*change
             }};
 }
 
-/// Reports values with placeholders. The server replaces ${name} with a system property when it
-/// reads a configuration file (facts: files, values).
+/// Reports values with placeholders. The WSO2 server replaces ${name} with a system property when
+/// it reads a configuration file (facts: files, values).
 void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
 {
     forEachTextValue(input, [&](const QString &planKey, const QString &text) {
@@ -105,7 +105,7 @@ QString findIpv6Address(const QString &text)
     return text.contains(u':') ? pattern.match(text).captured(1) : QString();
 }
 
-/// Reports IPv6 addresses, because the servers support only IPv4 (facts: launcher, ipv4).
+/// Reports IPv6 addresses, because the WSO2 products support only IPv4 (facts: launcher, ipv4).
 ///
 /// If `forNodeSettings` is true, only the node settings are checked. If it is false, all other
 /// settings are checked.

@@ -25,7 +25,7 @@ std::array<std::span<const Rule>, 12> ruleTables()
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths
 /// such as "cluster", "cluster/domain" or "nodes/0/port".
-QHash<QString, qsizetype> planKeyPositions()
+QHash<QString, qsizetype> keyPositionsInPlanFile()
 {
     QHash<QString, qsizetype> positionByPlanKey;
     ClusterPlan plan;
@@ -45,7 +45,7 @@ QHash<QString, qsizetype> planKeyPositions()
 /// the order of the plan file.
 std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
 {
-    static const QHash<QString, qsizetype> positionByPlanKey = planKeyPositions();
+    static const QHash<QString, qsizetype> positionByPlanKey = keyPositionsInPlanFile();
     std::vector<qsizetype> sortKey;
     QString key;
     for (const QString &part : planKey.split(u'/')) {
@@ -73,7 +73,7 @@ void Issues::add(const QString &planKey, const QString &message, const QString &
     m_issues.append({m_ruleId, m_severity, planKey, message, detail, std::move(fix)});
 }
 
-void Issues::removeIssuesHiddenByIpv6()
+void Issues::removeMisleadingIpv6Issues()
 {
     const auto isIpv6Issue = [](const Issue &issue) { return issue.id.endsWith(".ipv6"_L1); };
     QSet<QString> planKeysWithIpv6Issue;
@@ -92,7 +92,7 @@ JarInfo RuleInput::jar(const QString &path) const
     return found == packs.jars.inPlan.constEnd() ? identifyJarByFileName(path) : *found;
 }
 
-bool RuleInput::hasInspectedPacks() const
+bool RuleInput::areInstalledJarsKnown() const
 {
     const auto containsProduct = [this](const PackSurvey &survey) {
         return survey.isUsable() && survey.productId == plan.product;
@@ -100,7 +100,7 @@ bool RuleInput::hasInspectedPacks() const
     if (packs.source && containsProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
-        const auto home = packs.homes.constFind(node.filesPath());
+        const auto home = packs.homes.constFind(node.snapshotOrHomePath());
         return home != packs.homes.constEnd() && containsProduct(*home);
     });
 }
@@ -117,7 +117,7 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
             rule.check(input, issues);
         }
     }
-    issues.removeIssuesHiddenByIpv6();
+    issues.removeMisleadingIpv6Issues();
     std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
     return issues.m_issues;
 }

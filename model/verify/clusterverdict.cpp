@@ -108,7 +108,7 @@ QStringList VerdictInput::others(const std::function<bool(const VerdictInput &)>
     return ids;
 }
 
-void VerdictInput::add(const Place &place, const QString &message, const QString &fix) const
+void VerdictInput::add(const FileLocation &place, const QString &message, const QString &fix) const
 {
     issues.append({.id = QString::fromLatin1(check->id),
                    .severity = check->severity,

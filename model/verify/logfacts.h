@@ -14,7 +14,7 @@ namespace das {
 struct LogFact {
     QString value; ///< the part of the line that differs; may be empty
     QString time;
-    Place place;
+    FileLocation place;
 
     bool isKnown() const { return place.line > 0; }
 
@@ -36,8 +36,8 @@ struct LogMember {
 struct LoggedError {
     const KnownError *known = nullptr;
     int count = 0;
-    Place place;   ///< of the first one
-    LogEvent last; ///< as it stands there
+    FileLocation place; ///< of the first one
+    LogEvent last;      ///< as it stands there
 
     /// The last one, without what looks like a password.
     QString text() const;

@@ -71,7 +71,7 @@ bool takeEnd(std::string_view &message, std::string_view logger)
     return hasEnd;
 }
 
-LogEvent eventOf(LogHead head, const Place &place, const QString &more)
+LogEvent eventOf(LogHead head, const FileLocation &place, const QString &more)
 {
     takeEnd(head.message, head.logger);
     return {place,

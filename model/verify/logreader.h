@@ -17,7 +17,7 @@ enum class LogLevel : quint8 { Trace, Debug, Info, Warn, Error, Fatal };
 
 /// One event of a server's log: a first line and the lines that belong to it.
 struct LogEvent {
-    Place place; ///< of the first line
+    FileLocation place; ///< of the first line
     LogLevel level = LogLevel::Info;
     QString time;   ///< as it stands there, in the node's local time: "2016-09-21 11:15:25,984"
     QString logger; ///< class that wrote it

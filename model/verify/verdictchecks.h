@@ -44,7 +44,7 @@ struct VerdictInput {
     }
     /// The other nodes of which that holds, by their ids.
     QStringList others(const std::function<bool(const VerdictInput &)> &isSo) const;
-    void add(const Place &place, const QString &message, const QString &fix) const;
+    void add(const FileLocation &place, const QString &message, const QString &fix) const;
 };
 
 /// Log, start and clustering (facts: logs, start).

@@ -512,7 +512,7 @@ private slots:
         const QString axis2 = kConf + u"axis2/axis2.xml"_s;
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             put(node.home + axis2, readFile(node.home + axis2).value().replace(">wka<", ">aws<"));
-        m_plan.cluster.membership = Membership::Keep;
+        m_plan.cluster.membership = Membership::KeepExisting;
         m_plan.source = path(u"pack"_s);
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
         bundle(u"indexer1"_s);

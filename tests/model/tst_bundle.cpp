@@ -316,7 +316,7 @@ private slots:
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         DatabaseConnection oracle;
-        changeServerType(oracle, *databaseTypeOf(u"jdbc:oracle:"_s));
+        changeDatabaseType(oracle, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
         oracle.name = u"ora"_s;
         oracle.host = u"db9"_s;
         plan.connections.append(oracle);

@@ -32,7 +32,7 @@ ClusterPlan planOn(const QString &name)
     connection.port = connection.type->port;
     connection.user = u"wso2"_s;
     connection.urlOptions.clear();
-    connection.driverClass = connection.type->driverClasses.front();
+    connection.driverClass = connection.type->driverClassNames.front();
     if (connection.type->usesUserAsDatabase)
         connection.service = u"das"_s;
     return plan;
@@ -69,12 +69,12 @@ private slots:
     void sid_instance_and_schema_appear_in_the_url()
     {
         DatabaseConnection oracle;
-        changeServerType(oracle, typeNamed("oracle"_L1));
+        changeDatabaseType(oracle, typeNamed("oracle"_L1));
         oracle.host = u"db"_s;
         oracle.sid = u"ORCL"_s;
         QCOMPARE(jdbcUrl(oracle, {}), u"jdbc:oracle:thin:@db:1521:ORCL"_s);
         DatabaseConnection express;
-        changeServerType(express, typeNamed("sqlserver"_L1));
+        changeDatabaseType(express, typeNamed("sqlserver"_L1));
         express.host = u"db"_s;
         express.urlOptions.clear();
         express.instance = u"SQLEXPRESS"_s;
@@ -108,7 +108,7 @@ private slots:
             homes.bytes(0, u"repository/conf/datasources/master-datasources.xml"_s));
         const DatabaseType &kind = *plan.connection().type;
         QCOMPARE(master.count(u"<url>"_s + kind.scheme), 3);
-        QCOMPARE(master.count(u"<driverClassName>"_s + kind.driverClasses.front()), 3);
+        QCOMPARE(master.count(u"<driverClassName>"_s + kind.driverClassNames.front()), 3);
         QCOMPARE(master.count(u"<validationQuery>"_s + kind.validationQuery + u'<'), 3);
         QCOMPARE(master.contains(u"<username>userdb<"_s), kind.usesUserAsDatabase);
         const Result<NodeChanges> second =
@@ -136,7 +136,7 @@ private slots:
         QVERIFY_OK(pack);
         const ProductProfile &profile = *profileById(tree);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
-        changeServerType(plan.connection(), typeNamed(QLatin1StringView(type.toLatin1())));
+        changeDatabaseType(plan.connection(), typeNamed(QLatin1StringView(type.toLatin1())));
         const Result<NodeChanges> changes =
             computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, **pack);
         QVERIFY_OK(changes);

@@ -86,11 +86,11 @@ QList<PlanKey> planKeys()
         where.replace(u"/0/"_s, u"/NUMBER/"_s)
             .replace(u"databases/users/"_s, u"databases/PURPOSE/"_s);
         if (!where.startsWith("databases/"_L1) || where.contains("PURPOSE"_L1))
-            keys.append(
-                {where,
-                 setting->presence == Presence::Optional || setting->presence == Presence::IfSet,
-                 setting->accessor.allowedValues ? setting->accessor.allowedValues()
-                                                 : QStringList()});
+            keys.append({where,
+                         setting->presence == KeyPresence::Optional ||
+                             setting->presence == KeyPresence::OmittedIfDefault,
+                         setting->accessor.allowedValues ? setting->accessor.allowedValues()
+                                                         : QStringList()});
     }
     return keys;
 }

@@ -192,10 +192,10 @@ private slots:
     {
         for (const DatabaseType &type : databaseTypes()) {
             ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
-            changeServerType(plan.connection(), type);
+            changeDatabaseType(plan.connection(), type);
             for (const JarSource &jar : missingJars(plan, {}))
                 addJarToPlan(plan, u"/jars/"_s + jar.name);
-            QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.download.name);
+            QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.recommendedDriver.name);
             QCOMPARE(plan.deploymentSync.clientJars.size(), 6);
             QVERIFY(missingJars(plan, {}).isEmpty());
         }

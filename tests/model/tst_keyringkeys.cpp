@@ -49,7 +49,7 @@ private slots:
         plan.databases.users = {.name = u"userdb"_s, .user = u"people"_s};
         DatabaseConnection oracle;
         oracle.name = u"reports"_s;
-        changeServerType(oracle, databaseTypes()[2]);
+        changeDatabaseType(oracle, databaseTypes()[2]);
         oracle.url = u"jdbc:oracle:thin:@ora:1522/pdb1"_s;
         plan.connections.append(oracle);
         plan.databases.metrics = {.connection = u"reports"_s, .name = u"DAS_METRICS"_s};

@@ -58,7 +58,7 @@ private slots:
         write(runStart());
         QVERIFY(log.read());
         QVERIFY(log.facts().has_value());
-        QCOMPARE(log.facts()->run.place, Place({path(), 1}));
+        QCOMPARE(log.facts()->run.place, FileLocation({path(), 1}));
     }
 
     void node_without_a_log_file_reports_a_problem()
@@ -126,12 +126,12 @@ private slots:
         write(line(u"a.StartupFinalizerServiceComponent"_s, u"WSO2 Carbon started in 45 sec"_s));
         QVERIFY(log.read());
         QCOMPARE(log.files().size(), 2);
-        QCOMPARE(log.facts()->run.place, Place({path() + u".2016-09-21"_s, 1}));
+        QCOMPARE(log.facts()->run.place, FileLocation({path() + u".2016-09-21"_s, 1}));
         QCOMPARE(log.facts()->scheme.value, u"wka"_s);
-        QCOMPARE(log.facts()->started.place, Place({path(), 1}));
+        QCOMPARE(log.facts()->started.place, FileLocation({path(), 1}));
         append(domain(u"b"_s));
         QVERIFY(log.read());
-        QCOMPARE(log.facts()->domain.place, Place({path(), 2}));
+        QCOMPARE(log.facts()->domain.place, FileLocation({path(), 2}));
         QCOMPARE(log.facts()->run.place.line, 1);
     }
 

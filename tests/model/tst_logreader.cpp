@@ -48,7 +48,7 @@ private slots:
     {
         const QList<LogEvent> events = eventsOf(logLine(kTime, u"WARN"_s, u"a.b.C"_s, u"text"_s));
         QCOMPARE(events.size(), 1);
-        QCOMPARE(events[0].place, (Place{u"a.log"_s, 1}));
+        QCOMPARE(events[0].place, (FileLocation{u"a.log"_s, 1}));
         QCOMPARE(events[0].level, LogLevel::Warn);
         QCOMPARE(events[0].time, kTime);
         QCOMPARE(events[0].logger, u"a.b.C"_s);
@@ -200,7 +200,7 @@ private slots:
         reader.beginFile(u"new"_s, take);
         reader.feed("stray\n" + logLine(kOther, u"INFO"_s, u"a.B"_s, u"y"_s), take);
         QCOMPARE(messages, QStringList{u"old:1 x "_s});
-        QCOMPARE(reader.pending().at(0).place, (Place{u"new"_s, 2}));
+        QCOMPARE(reader.pending().at(0).place, (FileLocation{u"new"_s, 2}));
     }
 
     void garbage_yields_no_event_data()

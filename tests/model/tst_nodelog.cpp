@@ -287,7 +287,7 @@ private slots:
         const Result<LogFacts> facts = readLog(logFilesOf(file(u"wso2carbon.log"_s)));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"3"_s);
-        QCOMPARE(facts->run.place, (Place{file(u"wso2carbon.log.2016-09-20"_s), 1}));
+        QCOMPARE(facts->run.place, (FileLocation{file(u"wso2carbon.log.2016-09-20"_s), 1}));
         QCOMPARE(facts->domain.value, u"d"_s);
         QCOMPARE(facts->members.size(), 1);
         QCOMPARE(facts->others.count, 0);

@@ -412,7 +412,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             QCOMPARE(packs.source->databasesWithoutInsertQuery, {u"mysql"_s});
         });
     row("a scheme that only the nodes have", {u"warning pack.membership source"_s}, u"membership"_s,
-        [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::Keep; });
+        [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::KeepExisting; });
     row("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
             p = samplePlan(Pattern::MinimumHa, p.product);
@@ -459,7 +459,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         u"no PostgreSQL driver"_s, [](ClusterPlan &p, PackSurveys &) {
             p.connections.append(p.connection());
             p.connections.last().name = p.databases.metrics.connection = u"second"_s;
-            changeServerType(p.connections.last(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+            changeDatabaseType(p.connections.last(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
         });
     row("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {

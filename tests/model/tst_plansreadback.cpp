@@ -27,7 +27,7 @@ struct Shape {
 
 void moveTo(DatabaseConnection &connection, QLatin1StringView type)
 {
-    changeServerType(connection, *std::ranges::find(databaseTypes(), type, &DatabaseType::name));
+    changeDatabaseType(connection, *std::ranges::find(databaseTypes(), type, &DatabaseType::name));
 }
 
 /// An account for each purpose and node, as Oracle has them.
@@ -139,7 +139,7 @@ const QList<Shape> &shapes()
          [](ClusterPlan &plan) { plan.databases.configRegistry.name = u"configdb"_s; }},
         {"virtual mounts at a path of their own",
          [](ClusterPlan &plan) {
-             plan.registry.mount = MountKind::Virtual;
+             plan.registry.mount = MountKind::HideExisting;
              plan.registry.configPath = u"/_system/das"_s;
          }},
         {"the heap size of one node", [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"6g"_s; }},

@@ -382,7 +382,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         p.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
     });
     const auto onSqlServer = [](ClusterPlan &p) {
-        changeServerType(p.connection(), *databaseTypeOf(u"jdbc:sqlserver:"_s));
+        changeDatabaseType(p.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         p.connection().driverJar = u"/srv/mssql-jdbc-12.10.1.jre8.jar"_s;
     };
     row("error database.host.several connections/main/host", [=](ClusterPlan &p) {
@@ -400,8 +400,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         p.connection().driverJar.clear();
     });
     row("error database.service.missing connections/main/service", [](ClusterPlan &p) {
-        changeServerType(p.connection(),
-                         *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));
+        changeDatabaseType(p.connection(),
+                           *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));
         p.connection().driverJar = u"/srv/ojdbc8.jar"_s;
     });
     row("hint mysql.driver-jar.missing connections/main/driverJar",

@@ -32,7 +32,7 @@ class TestDatabasesScript : public QObject {
         const ProductProfile &profile = *profileById(plan.product);
         const QTemporaryDir folder(QDir::tempPath() + u"/it's \"here\" XXXXXX"_s);
         const QString scripts = folder.filePath(u"home 1/dbscripts/"_s);
-        const QString name = plan.connection().type->scriptName + u".sql"_s;
+        const QString name = plan.connection().type->tableScriptBaseName + u".sql"_s;
         for (const QString &script : {name, u"metrics/"_s + name})
             put(scripts + script, "CREATE TABLE t (id INT);\n");
         for (const BundleFile &file : clusterFolder(profile, plan, {}))

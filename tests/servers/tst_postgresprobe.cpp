@@ -290,7 +290,7 @@ private slots:
                            u"GRANT SELECT ON dual TO PUBLIC"_s})
                      .isEmpty());
         DatabaseConnection &server = m_plan.connection();
-        changeServerType(server, *databaseTypeOf(u"jdbc:oracle:"_s));
+        changeDatabaseType(server, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
         server.port = m_server.port();
         const QList<ProbeReport> without = probe();
         QCOMPARE(reportOf(without, u"server"_s).status, ProbeStatus::Passed);
@@ -512,7 +512,7 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, check);
         const FaultServer server(fault);
-        changeServerType(m_plan.connection(), *databaseTypeOf(u"jdbc:sqlserver:"_s));
+        changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         m_plan.connection().port = server.port();
         QElapsedTimer clock;
         clock.start();

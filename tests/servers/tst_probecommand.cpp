@@ -191,7 +191,7 @@ private slots:
     void create_skips_databases_that_need_an_administrator()
     {
         DatabaseConnection oracle;
-        changeServerType(oracle, *databaseTypeOf(u"jdbc:oracle:"_s));
+        changeDatabaseType(oracle, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
         oracle.name = u"ora"_s;
         oracle.host = u"192.0.2.7"_s;
         oracle.service = u"ORCL"_s;
@@ -212,7 +212,7 @@ private slots:
     {
         const Result<QString> pack = writeSamplePack(m_folder.path());
         QVERIFY_OK(pack);
-        changeServerType(m_plan.connection(), *databaseTypeOf(u"jdbc:sqlserver:"_s));
+        changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         const RolloutPreparation prepare =
             databasePreparation({m_plan, {}, *pack, profileById(m_plan.product)});
         QVERIFY_ERROR(prepare([] { return false; }),

@@ -91,7 +91,7 @@ QByteArray PostgresProcess::run(const QStringList &statements, const QString &da
 
 void PostgresProcess::use(ClusterPlan &plan, const QString &user) const
 {
-    changeServerType(plan.connection(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+    changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
     plan.connection().host = u"127.0.0.1"_s;
     plan.connection().port = m_port;
     plan.connection().user = user;

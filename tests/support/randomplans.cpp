@@ -45,14 +45,14 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
 {
     DatabaseConnection connection;
     connection.name = name;
-    changeServerType(
+    changeDatabaseType(
         connection,
         databaseTypes()[std::size_t(chooser.randomIndex(qsizetype(databaseTypes().size())))]);
     const DatabaseType &type = *connection.type;
     connection.user = type.usesUserAsDatabase
                           ? QString()
                           : chooser.pickOneOf({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
-    connection.driverClass = type.driverClasses[std::size_t(chooser.randomIndex(2))];
+    connection.driverClass = type.driverClassNames[std::size_t(chooser.randomIndex(2))];
     if (!type.usesUserAsDatabase)
         connection.urlOptions =
             chooser.pickOneOf({type.defaultUrlOptions,
@@ -104,17 +104,18 @@ void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
         const bool areEventsInHBase =
             databaseInfo.isEventStoreDatabase && plan.eventStore.kind == EventStoreKind::HBase;
         if (!databaseInfo.existsInProduct(plan.product) || areEventsInHBase ||
-            (!databaseInfo.isMandatory && chooser.isTrueOneTimeIn(2)))
+            (!databaseInfo.isNeededByDefault && chooser.isTrueOneTimeIn(2)))
             continue;
         if (databaseInfo.mayBeEmbedded && chooser.isTrueOneTimeIn(6)) {
-            database.isEmbedded = databaseInfo.isMandatory;
+            database.isEmbedded = databaseInfo.isNeededByDefault;
             continue;
         }
         const DatabaseConnection &connection =
             plan.connections[chooser.randomIndex(plan.connections.size())];
         database.connection = connection.name;
-        database.name = chooser.pickOneOf(
-            {databaseInfo.defaultName, databaseInfo.key + u"_db"_s, u"das-"_s + databaseInfo.key});
+        database.name =
+            chooser.pickOneOf({databaseInfo.defaultDatabaseName, databaseInfo.key + u"_db"_s,
+                               u"das-"_s + databaseInfo.key});
         if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase)
             database.user = databaseInfo.key + u"_rw"_s;
         if (supportsSchemas(connection) && chooser.isTrueOneTimeIn(3))
@@ -244,7 +245,7 @@ void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
     if (chooser.isTrueOneTimeIn(3))
         plan.registry.configPath = u"/_system/das"_s;
     if (chooser.isTrueOneTimeIn(4))
-        plan.registry.mount = MountKind::Virtual;
+        plan.registry.mount = MountKind::HideExisting;
     const auto analyzerCount = plan.nodesWith(Role::Analyzer).size();
     plan.spark = SparkPlan();
     if (analyzerCount > 0) {

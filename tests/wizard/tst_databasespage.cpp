@@ -65,7 +65,7 @@ ClusterPlan planWithTwoServers()
     second.name = u"reports"_s;
     second.host = u"pg1.orders.example"_s;
     second.user = u"das"_s;
-    changeServerType(second, typeNamed("postgresql"_L1));
+    changeDatabaseType(second, typeNamed("postgresql"_L1));
     plan.connections.append(second);
     plan.databases.processedData.connection = second.name;
     return plan;

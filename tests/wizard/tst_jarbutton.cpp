@@ -17,7 +17,7 @@ private slots:
         qputenv("PATH", "/nowhere");
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.deploymentSync = {};
-        changeServerType(plan.connection(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
         test::WizardDriver driver(plan);
         QVERIFY(QDir::home().mkdir(u"Downloads"_s));
         const QString file = driver.files().path(u"saved.dasplan"_s);

@@ -25,7 +25,7 @@ QString defaultDatabaseUser(const SharedDatabase &sharedDatabase, const Database
 QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const DatabaseType &type)
 {
     return type.usesUserAsDatabase ? defaultDatabaseUser(sharedDatabase, type)
-                                   : QString(sharedDatabase.defaultName);
+                                   : QString(sharedDatabase.defaultDatabaseName);
 }
 
 /// Updates a database's settings when its server type changes, for example from MySQL to Oracle. A
@@ -85,7 +85,7 @@ QString addConnection(ClusterPlan &plan)
     };
     DatabaseConnection newConnection;
     newConnection.user = plan.connection().user;
-    changeServerType(newConnection, defaultDatabaseType());
+    changeDatabaseType(newConnection, defaultDatabaseType());
     qsizetype number = plan.connections.size();
     do {
         newConnection.name = u"server"_s + QString::number(++number);
@@ -119,7 +119,7 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
 {
     DatabaseConnection &connection = connectionNamed(plan, name);
     const DatabaseType &oldType = *connection.type;
-    changeServerType(connection, type);
+    changeDatabaseType(connection, type);
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;
         if (&plan.connectionOf(database) == &connection)
@@ -129,9 +129,9 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
 
 void setUrl(DatabaseConnection &connection, const QString &url)
 {
-    const DatabaseType *type = databaseTypeOf(url);
+    const DatabaseType *type = databaseTypeOfUrl(url);
     if (type != nullptr && type != connection.type)
-        changeServerType(connection, *type);
+        changeDatabaseType(connection, *type);
     connection.url = url;
     const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url);
     if (!parsedUrl) {

@@ -32,7 +32,8 @@ bool isEditable(const DatabaseRow &row, int column)
 {
     // For embedded H2 databases and for each node's own registry database, the user can choose only
     // the location: a database server or an embedded file.
-    const bool isOnlyLocationEditable = row.purpose == kLocalRegistryKey || row.hasLocationChoice;
+    const bool isOnlyLocationEditable =
+        row.purpose == kLocalRegistryJsonKey || row.hasLocationChoice;
     switch (column) {
     case DatabaseModel::NameColumn:
         return !row.isSchema && (!isOnlyLocationEditable || row.hasLocationChoice);
@@ -158,7 +159,7 @@ void DatabaseModel::reload()
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const bool isEmbedded = (plan.databases.*sharedDatabase.member).isEmbedded;
         if (sharedDatabase.isNeededBy(plan) ||
-            (isEmbedded && sharedDatabase.presence == Presence::Required))
+            (isEmbedded && sharedDatabase.presence == KeyPresence::Required))
             rows.append(rowForSharedDatabase(sharedDatabase));
     }
     rows.append(rowForLocalRegistries());
@@ -203,7 +204,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
     const ClusterPlan &plan = m_session.plan();
     const Database &localRegistry = plan.databases.local;
     const DatabaseConnection &connection = plan.connectionOf(localRegistry);
-    DatabaseRow row{.purpose = kLocalRegistryKey,
+    DatabaseRow row{.purpose = kLocalRegistryJsonKey,
                     .purposeTitle = tr("Local registry (one per node)"),
                     .connection = localRegistry.isEmbedded ? embeddedDatabaseText()
                                                            : connectionTitle(connection),

@@ -244,7 +244,8 @@ void ServerRows::chooseDriverJar()
                 DatabaseConnection &connection = connectionNamed(plan, name);
                 const bool isNewMysqlDriver = identifyJarByFileName(path).isNewConnectorJ();
                 connection.driverJar = path;
-                connection.driverClass = connection.type->driverClasses[isNewMysqlDriver ? 1 : 0];
+                connection.driverClass =
+                    connection.type->driverClassNames[isNewMysqlDriver ? 1 : 0];
             });
         });
 }
@@ -275,7 +276,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
     const std::optional<PackSurvey> &pack = m_session.packs().source;
     if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
-    return tr("No JDBC driver. Recommended: %1").arg(connection.type->download.name);
+    return tr("No JDBC driver. Recommended: %1").arg(connection.type->recommendedDriver.name);
 }
 
 } // namespace das

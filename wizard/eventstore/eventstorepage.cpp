@@ -178,7 +178,7 @@ void EventStorePage::setEventStoreKind(EventStoreKind kind)
     session().update(tr("change of the event store"), [kind](ClusterPlan &plan) {
         plan.eventStore.kind = kind;
         if (kind == EventStoreKind::Database && plan.databases.eventStore.name.isEmpty())
-            plan.databases.eventStore.name = eventDatabase().defaultName;
+            plan.databases.eventStore.name = eventDatabase().defaultDatabaseName;
     });
 }
 

@@ -32,8 +32,8 @@ JarSearchPaths HomeWatch::pathsToScan() const
     for (const QString &jar : jarPathsOf(plan))
         searchPaths.inPlan.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
-        if (!node.filesPath().isEmpty())
-            searchPaths.installationFolders.append(node.filesPath());
+        if (!node.snapshotOrHomePath().isEmpty())
+            searchPaths.installationFolders.append(node.snapshotOrHomePath());
     }
     searchPaths.installationFolders.sort();
     searchPaths.installationFolders.removeDuplicates();

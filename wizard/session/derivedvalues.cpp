@@ -65,7 +65,7 @@ int deriveSparkMasterCount(const ClusterPlan &plan)
 /// their installation folders differ (facts: spark, symbolic link).
 QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 {
-    return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
+    return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLinkPath)
                                                                   : QString();
 }
 

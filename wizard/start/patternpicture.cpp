@@ -51,7 +51,7 @@ QRectF rectOf(const Box &box, const Grid &grid)
 void paintStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles roles,
                  const QPalette &palette)
 {
-    const QList<Role> bands = rolesOf(roles);
+    const QList<Role> bands = rolesAsList(roles);
     if (bands.isEmpty())
         return;
     QPainterPath outline;

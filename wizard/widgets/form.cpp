@@ -122,7 +122,7 @@ QString Form::toPlanKey(const QString &fieldKey) const
 QString Form::toFieldKey(const QString &planKey) const
 {
     if (m_connectionName.isEmpty())
-        return withConnectionWildcard(m_session.plan(), planKey);
+        return withFirstConnectionWildcarded(m_session.plan(), planKey);
     const QString connectionPrefix = u"connections/%1/"_s.arg(m_connectionName);
     return planKey.startsWith(connectionPrefix)
                ? connectionPlanKey({}) + planKey.sliced(connectionPrefix.size())

@@ -64,8 +64,8 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
         return hasRegistryTables(server, database) && hasUserManagementTables(server, database);
     case TableCreationMethod::MetricsScript:
         return hasAnyOfTables(server, database, {u"METRIC_GAUGE"_s});
-    case TableCreationMethod::Product:
-    case TableCreationMethod::SparkScripts:
+    case TableCreationMethod::CreatedAtRuntime:
+    case TableCreationMethod::ScheduledSparkScripts:
     case TableCreationMethod::Manual:
         break;
     }
@@ -102,7 +102,7 @@ bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &d
 bool willHaveVeryWideTables(const ProbeInput &input, const PlannedDatabase &database)
 {
     return hasWideEventTables(productProfileOrDefault(input)) &&
-           database.tables == TableCreationMethod::Product;
+           database.tables == TableCreationMethod::CreatedAtRuntime;
 }
 
 /// Returns an issue if the database's character set is unsuitable for the tables that are yet to be
@@ -130,7 +130,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return makeSizeLimitError(u"1071"_s);
     // Spark scripts create tables whose keys span up to eight text columns. With a multi-byte
     // character set, MySQL rejects such keys as too long (error 1071).
-    if (database.tables == TableCreationMethod::SparkScripts)
+    if (database.tables == TableCreationMethod::ScheduledSparkScripts)
         return makeSizeLimitError(u"1071"_s);
     if (database.tables != TableCreationMethod::ServerScript)
         return {};

@@ -17,7 +17,7 @@ namespace {
 
 QString quotedName(const QString &name)
 {
-    static const DatabaseType &type = *databaseTypeOf(u"jdbc:postgresql:"_s);
+    static const DatabaseType &type = *databaseTypeOfUrl(u"jdbc:postgresql:"_s);
     return quotedIdentifier(type, name);
 }
 
