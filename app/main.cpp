@@ -115,7 +115,7 @@ int main(int argc, char *argv[])
     QApplication::setApplicationVersion(QStringLiteral(DAS_SETUP_VERSION));
     QApplication::setDesktopFileName(u"das-setup-wizard"_s);
     das::applyDesktopLook();
-    das::useChosenLanguage();
+    das::applySavedLanguage();
 
     const das::Command command = das::wizardCommand();
     QCommandLineParser parser;
@@ -144,7 +144,7 @@ int main(int argc, char *argv[])
     das::DesktopKeyring keyring(kKeyringTimeout);
     das::PlanSession session;
     if (const QString plan = parser.positionalArguments().value(0); plan.isEmpty())
-        session.start(das::newPlan());
+        session.start(das::createDefaultPlan());
     else if (const das::Result<> opened = session.open(plan); !opened)
         return printError(opened.error().text(), ExitUsage);
     session.deferValidation(); // Show the window first, and validate the plan afterwards.

@@ -9,7 +9,7 @@ namespace das::test {
 
 using namespace Qt::StringLiterals;
 
-KeyboardUser::KeyboardUser() : m_user(newPlan()) {}
+KeyboardUser::KeyboardUser() : m_user(createDefaultPlan()) {}
 
 void KeyboardUser::planCluster(const WizardInputValues &inputValues)
 {

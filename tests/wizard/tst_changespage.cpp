@@ -172,9 +172,9 @@ private slots:
             sample.driver.click(u"nextChangeButton"_s);
         QCOMPARE(diff->currentChange(), count - 1);
         QCOMPARE(file->text(), first);
-        sample.driver.wizard().goToNextIssue(true);
+        sample.driver.wizard().goToAdjacentIssue(true);
         QVERIFY(file->text() != first);
-        sample.driver.wizard().goToNextIssue(false);
+        sample.driver.wizard().goToAdjacentIssue(false);
         QCOMPARE(file->text(), first);
         QCOMPARE(diff->currentChange(), count - 1);
     }

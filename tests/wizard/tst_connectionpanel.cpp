@@ -106,7 +106,7 @@ struct Window {
     void test()
     {
         driver.click(kButton);
-        QTRY_VERIFY(ConnectionTests::of(driver.session()).counts().running == 0);
+        QTRY_VERIFY(ConnectionTests::of(driver.session()).counts().runningCount == 0);
         QTRY_COMPARE(button(), u"Test again"_s);
     }
     QString stepSummary(const QString &id)
@@ -253,7 +253,7 @@ private slots:
                 if (test.hasPassed())
                     tested.append(test.task.probe);
             return !tested.isEmpty() &&
-                   ConnectionTests::of(window.driver.session()).counts().running == 0;
+                   ConnectionTests::of(window.driver.session()).counts().runningCount == 0;
         };
         QTRY_VERIFY(findTested());
         QTEST(tested, "probes");
@@ -265,7 +265,7 @@ private slots:
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         int created = 0;
-        window.page()->findChild<DatabaseCreation *>()->setCreateFunction(
+        window.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [&created](const ProbeInput &input, const std::function<bool()> &) {
                 created += input.secrets.value(kDatabasePasswordName) == u"s3cret"_s ? 1 : 100;
                 return Result<QStringList>(QStringList{u"metrics"_s});
@@ -288,7 +288,7 @@ private slots:
     void failed_database_creation_shows_the_error()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.page()->findChild<DatabaseCreation *>()->setCreateFunction(
+        window.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [](const ProbeInput &, const std::function<bool()> &) {
                 return Result<QStringList>(fail(u"root may not create metrics"_s));
             });
@@ -394,7 +394,7 @@ private slots:
         {
             PlanSession session;
             DatabaseCreation creation(session);
-            creation.setCreateFunction([](const ProbeInput &, const CancelCheck &isCancelled) {
+            creation.setDatabaseCreator([](const ProbeInput &, const CancelCheck &isCancelled) {
                 while (!isCancelled())
                     QThread::yieldCurrentThread();
                 return Result<QStringList>(QStringList());
@@ -438,7 +438,7 @@ private slots:
         window.driver.click(u"databaseRadio"_s);
         QVERIFY(!window.driver.find(kButton)->isVisible());
         window.page()->testConnections();
-        QCOMPARE(ConnectionTests::of(window.driver.session()).counts().running, 0);
+        QCOMPARE(ConnectionTests::of(window.driver.session()).counts().runningCount, 0);
     }
 
     void host_name_problems_appear_as_node_issues()

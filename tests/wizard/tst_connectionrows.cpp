@@ -96,7 +96,7 @@ private slots:
         test.reports[1].facts = {{u"advised"_s, 2200}};
         QCOMPARE(rowsPerCheck({test})[1].fixLabel, u"Copy setting"_s);
         test.isStale = true;
-        for (const ConnectionRow &row : rowsPerCheck({test}) + rowsPerTarget({test}, 5)) {
+        for (const ConnectionRow &row : rowsPerCheck({test}) + rowsGroupedByServer({test}, 5)) {
             QCOMPARE(row.icon, u"todo"_s);
             QCOMPARE(row.statusText, u"test outdated"_s);
             QVERIFY(row.isOutdated);
@@ -109,7 +109,7 @@ private slots:
         const ProbeTask task = memberTask(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
         const auto lines = [&task](TestState state, const QList<ProbeStatus> &statuses) {
             QStringList found;
-            for (const ConnectionRow &row : rowsPerTarget({testOf(task, state, statuses)}, 9))
+            for (const ConnectionRow &row : rowsGroupedByServer({testOf(task, state, statuses)}, 9))
                 found.append(lineOf(row));
             return found;
         };
@@ -146,7 +146,7 @@ private slots:
             tests.append(testOf(memberTask(u"h%1"_s.arg(i), {{u"A"_s}}), TestState::Done,
                                 {i < failing ? Failed : Passed}));
         QStringList texts;
-        for (const ConnectionRow &row : rowsPerTarget(tests, 4))
+        for (const ConnectionRow &row : rowsGroupedByServer(tests, 4))
             texts.append(row.text);
         QTEST(texts, "texts");
     }

@@ -50,12 +50,12 @@ struct Scene {
     }
 
     ConnectionTests &tests() { return ConnectionTests::of(session); }
-    ConnectionCounts counts(const QStringList &probes = {}) { return tests().counts(probes); }
+    ConnectionTestCounts counts(const QStringList &probes = {}) { return tests().counts(probes); }
     /// Tests and waits for the end.
     void test(const QStringList &probes = {})
     {
         tests().start(probes);
-        QTRY_COMPARE(counts().running, 0);
+        QTRY_COMPARE(counts().runningCount, 0);
     }
 
     ResultSemaphore gate;
@@ -72,9 +72,9 @@ private slots:
     void new_targets_count_as_not_tested()
     {
         Scene scene;
-        QCOMPARE(scene.counts().targets, 3);
+        QCOMPARE(scene.counts().targetCount, 3);
         QCOMPARE(scene.counts().notPassedCount, 3);
-        QCOMPARE(scene.counts().failed, 0);
+        QCOMPARE(scene.counts().failedCount, 0);
         QVERIFY(!scene.counts().lastTestEndedAt.isValid());
         QVERIFY(scene.tests().reports().isEmpty());
     }
@@ -99,11 +99,11 @@ private slots:
         QSignalSpy changed(&scene.tests(), &ConnectionTests::changed);
         scene.tests().start({u"databases"_s});
         QTRY_COMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 1);
-        QCOMPARE(scene.counts().running, 1);
+        QCOMPARE(scene.counts().runningCount, 1);
         QVERIFY(scene.tests().reports().isEmpty()); // proves nothing yet
         QTRY_COMPARE_GE(changed.size(), 2);
         scene.gate->release();
-        QTRY_COMPARE(scene.counts().running, 0);
+        QTRY_COMPARE(scene.counts().runningCount, 0);
         QCOMPARE(scene.tests().reports().size(), 2);
     }
 
@@ -133,14 +133,14 @@ private slots:
         scene.readScript();
         scene.test({u"databases"_s});
         QTEST(scene.counts({u"databases"_s}).notPassedCount, "notProved");
-        QTEST(scene.counts({u"databases"_s}).failed, "failed");
-        QTEST(scene.counts({u"databases"_s}).warned, "warned");
+        QTEST(scene.counts({u"databases"_s}).failedCount, "failed");
+        QTEST(scene.counts({u"databases"_s}).warnedCount, "warned");
     }
 
     void changing_an_input_makes_its_test_stale_data()
     {
         using Change = std::function<void(PlanSession &)>;
-        const auto plan = [](const PlanSession::Change &change) {
+        const auto plan = [](const PlanSession::PlanEdit &change) {
             return Change([change](PlanSession &session) { session.update(u"change"_s, change); });
         };
         QTest::addColumn<Change>("change");
@@ -220,7 +220,7 @@ private slots:
         scene.test();
         scene.session.update(u"change"_s,
                              [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.clear(); });
-        QTRY_COMPARE(scene.counts().targets, 1);
+        QTRY_COMPARE(scene.counts().targetCount, 1);
         QCOMPARE(scene.counts().notPassedCount, 0);
     }
 
@@ -237,7 +237,7 @@ private slots:
     {
         Scene scene;
         scene.session.setSecrets({});
-        QCOMPARE(scene.tests().missingPasswords(), QStringList{u"mysql.password"_s});
+        QCOMPARE(scene.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
         scene.test();
         QCOMPARE(scene.counts({u"databases"_s}).notPassedCount, 1);
         QVERIFY(!scene.counts({u"databases"_s}).lastTestEndedAt.isValid());
@@ -251,7 +251,7 @@ private slots:
         scene.tests().start({u"databases"_s});
         QTRY_COMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 1);
         scene.tests().stop();
-        QCOMPARE(scene.counts().running, 0);
+        QCOMPARE(scene.counts().runningCount, 0);
         const ConnectionTest test = scene.tests().tests({u"databases"_s}).first();
         QVERIFY(test.state == TestState::Stopped);
         QCOMPARE(test.reports.size(), 1);
@@ -289,7 +289,7 @@ private slots:
             });
             session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
             tests.start();
-            QCOMPARE(tests.counts().running, 20);
+            QCOMPARE(tests.counts().runningCount, 20);
             clock.start();
         }
         QCOMPARE_LT(clock.elapsed(), 2000);

@@ -485,7 +485,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     QCOMPARE(columnOf(screen, Column::StateColumn).first(), u"not tested"_s);
     screen.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
-    QTRY_COMPARE(tests.counts().running, 0);
+    QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(columnOf(screen, Column::StateColumn).first(3),
                  (QStringList{u"40 tables"_s, u"empty"_s, u"missing"_s}));
     QCOMPARE(tableOf(screen).index(0, Column::StateColumn).data(StateDelegate::IconRole), u"ok"_s);
@@ -507,7 +507,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     });
     screen.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
-    QTRY_COMPARE(tests.counts().running, 0);
+    QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(screen.page->status().state, StepState::Warning);
     QTRY_COMPARE(columnOf(screen, Column::StateColumn).first(), u"not tested"_s);
 

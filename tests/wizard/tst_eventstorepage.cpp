@@ -148,9 +148,9 @@ void TestEventStorePage::missing_host_name_or_address_is_reported()
     screen.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.hosts = {{u"master1"_s, QString()}, HostEntry()};
     });
-    screen.session.revealMissingValues();
+    screen.session.revealMissingValueIssues();
     QStringList messages;
-    for (const Issue &issue : screen.session.issuesUnder({u"hosts"_s}))
+    for (const Issue &issue : screen.session.issuesForSettings({u"hosts"_s}))
         messages.append(issue.message);
     QCOMPARE(messages, (QStringList{u"A host name in the hosts table is missing"_s,
                                     u"The address of master1 is missing"_s}));

@@ -143,7 +143,7 @@ private slots:
             QVERIFY(QCoreApplication::installTranslator(&pseudo));
         Walk walk;
         QSettings().setValue(u"window/language"_s, code.isEmpty() ? u"en"_s : code);
-        useChosenLanguage();
+        applySavedLanguage();
         QString cut;
         walk.visit([&cut](SetupWizard &wizard, const QString &page) {
             for (const QSize &size : {kUsual, kSmallScreen, wizard.minimumSize()}) {
@@ -161,7 +161,7 @@ private slots:
         QFETCH(QString, code);
         Walk walk;
         QSettings().setValue(u"window/language"_s, code);
-        useChosenLanguage();
+        applySavedLanguage();
         UntranslatedShortcutRemover remover;
         if (code != "en"_L1) {
             QVERIFY(remover.load(u":/das/das-setup_%1.qm"_s.arg(code)));
@@ -193,7 +193,7 @@ private slots:
         QVERIFY(walk.session.plan() == before);
         QVERIFY(walk.session.undoStack().canUndo());
         QVERIFY(walk.session.issues().first().message != english);
-        QCOMPARE(chosenLanguage(), u"de"_s);
+        QCOMPARE(savedLanguageCode(), u"de"_s);
 
         window.setLanguage(u"ar"_s);
         QCOMPARE(QApplication::layoutDirection(), Qt::RightToLeft);
@@ -206,7 +206,7 @@ private slots:
     {
         const test::PrivateSettings settings;
         QSettings().setValue(u"window/language"_s, u"xx"_s);
-        useChosenLanguage();
+        applySavedLanguage();
         QCOMPARE(SetupWizard::tr("Saved"), u"Saved"_s);
     }
 
@@ -214,7 +214,7 @@ private slots:
     {
         Walk walk;
         QSettings().setValue(u"window/language"_s, u"ar"_s);
-        useChosenLanguage();
+        applySavedLanguage();
         walk.visit([](SetupWizard &wizard, const QString &page) {
             if (page != "changes"_L1)
                 return;

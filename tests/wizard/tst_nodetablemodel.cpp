@@ -28,7 +28,7 @@ private slots:
     void renaming_keeps_the_committing_node();
 
 private:
-    using Change = PlanSession::Change;
+    using Change = PlanSession::PlanEdit;
 
     std::unique_ptr<PlanSession> m_session;
     std::unique_ptr<NodeTableModel> m_model;

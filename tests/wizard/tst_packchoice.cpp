@@ -327,16 +327,16 @@ void TestPackChoice::missing_jars_are_reported_at_their_fields()
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
     driver.fill(u"sourceEdit"_s, samplePackWith(driver.files(), {}));
     // At once: nothing that is still to be typed brings them.
-    QTRY_VERIFY(!driver.session().issuesUnder({u"connections/main/driverJar"_s}).isEmpty());
-    QVERIFY(!driver.session().issuesUnder({u"deploymentSync/clientJars"_s}).isEmpty());
+    QTRY_VERIFY(!driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
+    QVERIFY(!driver.session().issuesForSettings({u"deploymentSync/clientJars"_s}).isEmpty());
     const auto ruleOf = [&driver](const QString &where) {
-        return driver.session().issuesUnder({where}).first().id;
+        return driver.session().issuesForSettings({where}).first().id;
     };
     QTRY_COMPARE(ruleOf(u"connections/main/driverJar"_s), u"pack.driver"_s);
     driver.session().update(u"x"_s, [](ClusterPlan &plan) {
         plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
-    QVERIFY(driver.session().issuesUnder({u"connections/main/driverJar"_s}).isEmpty());
+    QVERIFY(driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
 }
 
 void TestPackChoice::homes_on_this_computer_are_checked()
@@ -352,7 +352,7 @@ void TestPackChoice::homes_on_this_computer_are_checked()
     });
     const auto rules = [&driver] {
         QStringList ids;
-        for (const Issue &issue : driver.session().issuesUnder({u"nodes/*/home"_s}))
+        for (const Issue &issue : driver.session().issuesForSettings({u"nodes/*/home"_s}))
             ids.append(issue.id);
         return ids;
     };

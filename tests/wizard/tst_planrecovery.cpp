@@ -24,7 +24,7 @@ private slots:
         PlanSession session;
         PlanRecovery recovery(session, folder.path());
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"a"_s; });
-        recovery.flush();
+        recovery.autosaveNow();
         QCOMPARE(files(folder).size(), 1);
         const QFileDevice::Permissions others = QFile::ReadGroup | QFile::ReadOther;
         QVERIFY(!(QFile::permissions(folder.filePath(files(folder).first())) & others));
@@ -40,7 +40,7 @@ private slots:
             session.start({}, false, u"/plans/orders.dasplan"_s);
             PlanRecovery recovery(session, folder.path());
             session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"a"_s; });
-            recovery.flush();
+            recovery.autosaveNow();
             // As a process that is gone would have left it.
             QVERIFY(QFile::copy(folder.filePath(files(folder).first()),
                                 folder.filePath(u"recovery-1.json"_s)));
@@ -63,7 +63,7 @@ private slots:
         PlanSession session;
         PlanRecovery recovery(session, crashed.path());
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"unsaved"_s; });
-        recovery.flush();
+        recovery.autosaveNow();
         QVERIFY(QDir().mkpath(folder));
         QVERIFY(
             QFile::copy(crashed.filePath(files(crashed).first()), folder + u"/recovery-1.json"_s));
@@ -80,7 +80,7 @@ private slots:
         PlanRecovery recovery(session, folder.path());
         QVERIFY(QDir(folder.path()).isEmpty());
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"a"_s; });
-        recovery.flush();
+        recovery.autosaveNow();
         QLockFile lock(folder.filePath(files(folder).first() + u".lock"_s));
         lock.setStaleLockTime(0);
         QVERIFY(!lock.tryLock(0));

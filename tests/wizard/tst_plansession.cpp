@@ -99,13 +99,13 @@ private slots:
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        QVERIFY(session.issuesUnder({u"cluster"_s}).isEmpty());
+        QVERIFY(session.issuesForSettings({u"cluster"_s}).isEmpty());
         setDomain(session, {});
-        const QList<Issue> issues = session.issuesUnder({u"cluster"_s});
+        const QList<Issue> issues = session.issuesForSettings({u"cluster"_s});
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues.first().where, u"cluster/domain"_s);
         session.applyFix(issues.first());
-        QVERIFY(session.issuesUnder({u"cluster"_s}).isEmpty());
+        QVERIFY(session.issuesForSettings({u"cluster"_s}).isEmpty());
         QCOMPARE(session.undoStack().undoText(), issues.first().fix.label);
     }
 
@@ -143,18 +143,18 @@ private slots:
         setHost(u"db1"_s);
         setHost({});
         QVERIFY(!isMissing(u"connections/main/host"_s));
-        QCOMPARE(session.issuesUnder({u"connections/main/host"_s}).size(), 1);
+        QCOMPARE(session.issuesForSettings({u"connections/main/host"_s}).size(), 1);
 
-        session.revealMissingValues();
+        session.revealMissingValueIssues();
         QVERIFY(session.missingValueIssues().isEmpty());
-        QCOMPARE(session.issuesUnder({u"nodes/0/ip"_s}).size(), 1);
+        QCOMPARE(session.issuesForSettings({u"nodes/0/ip"_s}).size(), 1);
     }
 
     void derived_values_update_until_they_are_edited()
     {
         PlanSession session;
         session.start(createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
-        const auto change = [&session](const PlanSession::Change &what) {
+        const auto change = [&session](const PlanSession::PlanEdit &what) {
             session.update(u"x"_s, what);
         };
         change([](ClusterPlan &plan) { plan.hosts = {{u"hdfs1"_s, u"10.0.0.1"_s}}; });
@@ -203,12 +203,12 @@ private slots:
         other.nodes.removeLast();
         QVERIFY_OK(writeFile(path, planToJson(other), kPublicFileMode)); // as das-setup import does
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.updatesDerivedValues());
+        QVERIFY(!session.isAutoDeriveEnabled());
 
         begun.start(session.plan(), true); // as it was read from homes
         QVERIFY_OK(begun.save(path));
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.updatesDerivedValues());
+        QVERIFY(!session.isAutoDeriveEnabled());
     }
 
     void values_are_not_derived_in_a_plan_from_a_file()
@@ -273,7 +273,7 @@ private slots:
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isUnderMysql);
-        QCOMPARE(matchesAnyKeyPrefix(where, {u"mysql"_s}), isUnderMysql);
+        QCOMPARE(matchesAnySettingPrefix(where, {u"mysql"_s}), isUnderMysql);
     }
 
     void saved_plan_is_opened_again()

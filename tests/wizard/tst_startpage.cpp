@@ -58,14 +58,14 @@ private slots:
     void new_plan_uses_the_last_product()
     {
         const test::PrivateSettings settings;
-        QCOMPARE(newPlan(), begun(Pattern::FullyDistributed, false));
+        QCOMPARE(createDefaultPlan(), begun(Pattern::FullyDistributed, false));
         for (const ProductProfile &profile : builtInProfiles()) {
             rememberProduct(profile.id);
-            QCOMPARE(newPlan().product, profile.id);
-            QCOMPARE(newPlan().pattern, profile.patterns.first());
+            QCOMPARE(createDefaultPlan().product, profile.id);
+            QCOMPARE(createDefaultPlan().pattern, profile.patterns.first());
         }
         rememberProduct(u"wso2sp-4.4.0"_s); // which a later version may know
-        QCOMPARE(newPlan().product, builtInProfiles().last().id);
+        QCOMPARE(createDefaultPlan().product, builtInProfiles().last().id);
     }
 
     void card_of_the_current_pattern_is_selected()
@@ -221,9 +221,9 @@ private slots:
         const QString path = settings.path(u"gone.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{}", kPublicFileMode));
         addRecentPlan(path);
-        QCOMPARE(recentPlans(), QStringList{path});
+        QCOMPARE(recentPlanPaths(), QStringList{path});
         QVERIFY(QFile::remove(path));
-        QCOMPARE(recentPlans(), QStringList());
+        QCOMPARE(recentPlanPaths(), QStringList());
     }
 
     void open_button_asks_for_a_file()
@@ -234,7 +234,7 @@ private slots:
         driver.dialogs().path = path;
         driver.click(u"openPlanButton"_s);
         QCOMPARE(driver.session().plan(), begun(Pattern::Custom, true));
-        QCOMPARE(recentPlans(), QStringList{path});
+        QCOMPARE(recentPlanPaths(), QStringList{path});
     }
 };
 

@@ -154,7 +154,7 @@ private slots:
                    socketTask(u"hosts"_s, u"nodes/0/ip"_s, talking.port())});
         page.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(page.line(), u"Testing 5 of 8. You can keep working."_s);
-        QCOMPARE(page.tests().counts().running, 3);
+        QCOMPARE(page.tests().counts().runningCount, 3);
         QVERIFY(page.tableRow(u"MySQL 5.7.44"_s).startsWith("passed"_L1));
         QVERIFY(page.tableRow(u"Subversion"_s).startsWith("cannot be reached"_L1));
 
@@ -166,10 +166,10 @@ private slots:
         QCOMPARE(page.driver.session().plan().cluster.domain, u"other.domain"_s);
         page.driver.next();
         QCOMPARE(page.driver.step(), u"topology"_s);
-        QCOMPARE(page.tests().counts().running, 3);
+        QCOMPARE(page.tests().counts().runningCount, 3);
 
         page.driver.click(u"testAllButton"_s);
-        QCOMPARE(page.tests().counts().running, 0);
+        QCOMPARE(page.tests().counts().runningCount, 0);
         QCOMPARE(page.button(), u"Test all"_s);
     }
 

@@ -256,7 +256,7 @@ private slots:
             places.append(arguments.first().toString());
         QCOMPARE(places.size(), 4);
         QCOMPARE(places[0], u"nodes/4"_s);
-        QVERIFY2(matchesAnyKeyPrefix(places[1], {u"deploymentSync"_s}), qPrintable(places[1]));
+        QVERIFY2(matchesAnySettingPrefix(places[1], {u"deploymentSync"_s}), qPrintable(places[1]));
         QVERIFY2(places[2].startsWith("nodes/1/"_L1), qPrintable(places[2]));
         QCOMPARE(places[3], u"nodes/2"_s);
     }

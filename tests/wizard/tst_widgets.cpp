@@ -41,7 +41,7 @@ struct StripWindow {
         for (int i = 0; i < brokenNodes; ++i)
             plan.nodes[i].ip.clear();
         session.start(plan);
-        session.revealMissingValues();
+        session.revealMissingValueIssues();
         auto *layout = new QVBoxLayout(&window);
         layout->addWidget(new QTreeView, 1);
         strip = new IssueStrip(session, {u"nodes"_s}, &window);
@@ -170,7 +170,7 @@ private slots:
         QCoreApplication::processEvents();
         QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
         const int height = under.strip->height();
-        under.strip->setKeyPrefixes({under.session.issuesUnder({u"nodes"_s}).first().where});
+        under.strip->setKeyPrefixes({under.session.issuesForSettings({u"nodes"_s}).first().where});
         QCoreApplication::processEvents();
         QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
         QVERIFY(under.strip->height() < height);
@@ -184,7 +184,7 @@ private slots:
     {
         StripWindow under(1);
         QSignalSpy activated(under.strip, &IssueStrip::activated);
-        const QList<Issue> issues = under.session.issuesUnder({u"nodes"_s});
+        const QList<Issue> issues = under.session.issuesForSettings({u"nodes"_s});
         QVERIFY(!issues.isEmpty());
         const QList<QWidget *> rows = under.strip->findChildren<QWidget *>();
         const auto row = std::ranges::find_if(rows, [&](const QWidget *widget) {

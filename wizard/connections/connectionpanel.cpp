@@ -23,11 +23,11 @@ constexpr qsizetype kMaxResultRows = 12;
 
 } // namespace
 
-ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetup &setup,
+ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelOptions &options,
                                  QWidget *parent)
     : QWidget(parent),
       m_connectionTests(ConnectionTests::of(session)),
-      m_setup(setup),
+      m_options(options),
       m_testButton(newButton({}, u"testConnectionButton"_s)),
       m_statusLabel(new SecondaryLabel),
       m_resultsView(new ConnectionResults)
@@ -52,29 +52,29 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetu
 void ConnectionPanel::addTo(Form &form)
 {
     form.addWidget(this);
-    connect(this, &ConnectionPanel::started, &form, [this, &form] { form.scrollTo(this); });
-    connect(this, &ConnectionPanel::ended, &form, [this, &form] {
+    connect(this, &ConnectionPanel::testsStarted, &form, [this, &form] { form.scrollTo(this); });
+    connect(this, &ConnectionPanel::testsEnded, &form, [this, &form] {
         const QWidget *focusedWidget = QApplication::focusWidget();
         if (focusedWidget != nullptr && isAncestorOf(focusedWidget))
             form.scrollTo(this);
     });
 }
 
-void ConnectionPanel::start()
+void ConnectionPanel::startTests()
 {
-    const ConnectionCounts testCounts = counts();
-    if (testCounts.targets == 0 || testCounts.running > 0)
+    const ConnectionTestCounts testCounts = counts();
+    if (testCounts.targetCount == 0 || testCounts.runningCount > 0)
         return;
     m_statusNote.clear();
-    const QStringList missingPasswordNames = m_connectionTests.missingPasswords(m_setup.probes);
-    m_needsPassword = !missingPasswordNames.isEmpty();
+    const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_options.probes);
+    m_needsPassword = !passwordNames.isEmpty();
     if (m_needsPassword) {
         refresh();
-        emit passwordRequired(planKeyForPassword(missingPasswordNames.first()));
+        emit passwordRequired(planKeyForPassword(passwordNames.first()));
         return;
     }
-    m_connectionTests.start(m_setup.probes);
-    emit started();
+    m_connectionTests.start(m_options.probes);
+    emit testsStarted();
 }
 
 void ConnectionPanel::showNote(const QString &note)
@@ -86,18 +86,18 @@ void ConnectionPanel::showNote(const QString &note)
 
 void ConnectionPanel::startOrStopTests()
 {
-    if (counts().running > 0)
-        m_connectionTests.stop(m_setup.probes);
+    if (counts().runningCount > 0)
+        m_connectionTests.stop(m_options.probes);
     else
-        start();
+        startTests();
 }
 
 void ConnectionPanel::refresh()
 {
-    const QList<ConnectionTest> tests = m_connectionTests.tests(m_setup.probes);
-    const ConnectionCounts testCounts = counts();
-    const bool isRunning = testCounts.running > 0;
-    if (isRunning || m_connectionTests.missingPasswords(m_setup.probes).isEmpty())
+    const QList<ConnectionTest> tests = m_connectionTests.tests(m_options.probes);
+    const ConnectionTestCounts testCounts = counts();
+    const bool isRunning = testCounts.runningCount > 0;
+    if (isRunning || m_connectionTests.missingPasswordNames(m_options.probes).isEmpty())
         m_needsPassword = false;
     if (isRunning)
         m_statusNote.clear();
@@ -105,12 +105,12 @@ void ConnectionPanel::refresh()
     m_testButton->setText(isRunning                              ? tr("Sto&p test")
                           : testCounts.lastTestEndedAt.isValid() ? tr("Test aga&in")
                                                                  : tr("Test connect&ion"));
-    m_testButton->setEnabled(testCounts.targets > 0);
+    m_testButton->setEnabled(testCounts.targetCount > 0);
     m_statusLabel->setText(statusText(testCounts));
     m_statusLabel->setAccessibleName(m_statusLabel->text());
-    const QList<ConnectionRow> rows = m_setup.makeRows ? m_setup.makeRows(tests)
-                                      : m_setup.isGroupedByServer
-                                          ? rowsPerTarget(tests, kMaxResultRows)
+    const QList<ConnectionRow> rows = m_options.makeRows ? m_options.makeRows(tests)
+                                      : m_options.groupsResultsByServer
+                                          ? rowsGroupedByServer(tests, kMaxResultRows)
                                           : rowsPerCheck(tests);
     m_resultsView->setRows(rows);
     m_resultsView->setVisible(!rows.isEmpty());
@@ -118,12 +118,12 @@ void ConnectionPanel::refresh()
     if (!hasTestJustEnded)
         return;
     announceTestResult(testCounts);
-    emit ended();
+    emit testsEnded();
 }
 
-QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
+QString ConnectionPanel::statusText(const ConnectionTestCounts &counts) const
 {
-    if (counts.targets == 0)
+    if (counts.targetCount == 0)
         return tr("Nothing to test");
     if (m_needsPassword)
         return tr("Enter the password to test the connection.");
@@ -131,20 +131,21 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
         return m_statusNote;
     qsizetype finishedCount = 0;
     qsizetype totalCount = 0;
-    for (const ConnectionTest &test : m_connectionTests.tests(m_setup.probes)) {
-        totalCount += m_setup.isGroupedByServer ? 1 : test.task.checks.size();
-        finishedCount += m_setup.isGroupedByServer ? (test.state == TestState::Running ? 0 : 1)
-                                                   : test.reports.size();
+    for (const ConnectionTest &test : m_connectionTests.tests(m_options.probes)) {
+        totalCount += m_options.groupsResultsByServer ? 1 : test.task.checks.size();
+        finishedCount += m_options.groupsResultsByServer
+                             ? (test.state == TestState::Running ? 0 : 1)
+                             : test.reports.size();
     }
     const QString text =
-        progressText(counts, finishedCount, totalCount, m_setup.nothingChangedMessage);
+        progressText(counts, finishedCount, totalCount, m_options.nothingChangedMessage);
     return text.isEmpty() ? tr("Not tested") : text;
 }
 
-void ConnectionPanel::announceTestResult(const ConnectionCounts &counts)
+void ConnectionPanel::announceTestResult(const ConnectionTestCounts &counts)
 {
-    const QString resultText = counts.failed > 0         ? failedTestsText(counts.failed)
-                               : counts.warned > 0       ? tr("Passed with warnings.")
+    const QString resultText = counts.failedCount > 0    ? failedTestsText(counts.failedCount)
+                               : counts.warnedCount > 0  ? tr("Passed with warnings.")
                                : counts.stoppedCount > 0 ? tr("Some tests were skipped.")
                                                          : tr("All tests passed.");
     m_statusLabel->setAccessibleName(m_statusLabel->text() + u' ' + resultText);

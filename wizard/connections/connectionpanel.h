@@ -13,15 +13,16 @@ class Form;
 class SecondaryLabel;
 
 /// Configures which connection tests a ConnectionPanel runs and how it shows their results.
-struct ConnectionPanelSetup {
+struct ConnectionPanelOptions {
 
     /// The kinds of connection test (probes) to run, by name, such as "hbase".
     QStringList probes;
     /// If true, the panel groups the results by server. If false, it lists every test step.
-    bool isGroupedByServer = false;
+    bool groupsResultsByServer = false;
     /// The sentence that ends the status line after a test, such as "Nothing was changed."
     QString nothingChangedMessage;
-    /// An optional function that builds the result rows instead of the default layout.
+    /// An optional function that builds the result rows. If it is set, the panel does not build its
+    /// own rows for each server or test step.
     std::function<QList<ConnectionRow>(const QList<ConnectionTest> &)> makeRows = {};
 };
 
@@ -30,7 +31,7 @@ class ConnectionPanel : public QWidget {
     Q_OBJECT
 
 public:
-    ConnectionPanel(PlanSession &session, const ConnectionPanelSetup &setup,
+    ConnectionPanel(PlanSession &session, const ConnectionPanelOptions &options,
                     QWidget *parent = nullptr);
 
     /// Adds the panel to `form`, and makes the form scroll to the panel when a test starts. The
@@ -38,30 +39,30 @@ public:
     void addTo(Form &form);
     /// Starts the tests unless they are running. If a password is missing, emits
     /// passwordRequired() instead.
-    void start();
+    void startTests();
     /// Shows `note` in the status line until the next test starts.
     void showNote(const QString &note);
-    ConnectionCounts counts() const { return m_connectionTests.counts(m_setup.probes); }
+    ConnectionTestCounts counts() const { return m_connectionTests.counts(m_options.probes); }
     QPushButton *button() const { return m_testButton; }
 
 signals:
-    void started();
-    void ended();
-    /// Emitted when a test cannot start without a password. `fieldKey` identifies the password
-    /// field, such as "deploymentSync/password".
-    void passwordRequired(const QString &fieldKey);
+    void testsStarted();
+    void testsEnded();
+    /// Emitted when a test cannot start without a password. `passwordFieldKey` identifies the
+    /// password field, such as "deploymentSync/password".
+    void passwordRequired(const QString &passwordFieldKey);
     /// Emitted when the user clicks the button that creates the missing `databases`.
     void createDatabasesRequested(const QStringList &databases);
 
 private:
     void startOrStopTests();
     void refresh();
-    QString statusText(const ConnectionCounts &counts) const;
-    void announceTestResult(const ConnectionCounts &counts);
+    QString statusText(const ConnectionTestCounts &counts) const;
+    void announceTestResult(const ConnectionTestCounts &counts);
     void applyFix(const ConnectionRow &row);
 
     ConnectionTests &m_connectionTests;
-    ConnectionPanelSetup m_setup;
+    ConnectionPanelOptions m_options;
     QPushButton *m_testButton;
     SecondaryLabel *m_statusLabel;
     ConnectionResults *m_resultsView;

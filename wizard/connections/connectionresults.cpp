@@ -38,7 +38,7 @@ void ConnectionResults::setRows(const QList<ConnectionRow> &rows)
     if (rows == m_rows)
         return;
     while (m_rowWidgets.size() > rows.size())
-        removeRow();
+        removeLastRow();
     while (m_rowWidgets.size() < rows.size())
         addRow();
     m_rows = rows;
@@ -81,7 +81,7 @@ void ConnectionResults::addRow()
     m_rowWidgets.append(row);
 }
 
-void ConnectionResults::removeRow()
+void ConnectionResults::removeLastRow()
 {
     const RowWidgets row = m_rowWidgets.takeLast();
     const QList<QWidget *> widgets{row.iconContainer, row.title,     row.text,

@@ -37,7 +37,7 @@ private:
     };
 
     void addRow();
-    void removeRow();
+    void removeLastRow();
     static void showRow(const RowWidgets &widgets, const ConnectionRow &row);
 
     QGridLayout *m_grid;

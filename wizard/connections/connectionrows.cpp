@@ -148,23 +148,23 @@ QList<ConnectionRow> rowsForServer(const ConnectionTest &test)
 }
 
 /// Returns a row with a summary text such as "188 passed". The icon, status and title are copied
-/// from `statusSourceRow`.
-ConnectionRow summaryRow(const ConnectionRow &statusSourceRow, const QString &text)
+/// from `templateRow`.
+ConnectionRow summaryRow(const ConnectionRow &templateRow, const QString &text)
 {
-    return {.icon = statusSourceRow.icon,
-            .statusText = statusSourceRow.statusText,
-            .title = statusSourceRow.title,
+    return {.icon = templateRow.icon,
+            .statusText = templateRow.statusText,
+            .title = templateRow.title,
             .text = text,
-            .isOutdated = statusSourceRow.isOutdated};
+            .isOutdated = templateRow.isOutdated};
 }
 
-bool isWithoutProblem(const ConnectionRow &row)
+bool hasNoProblem(const ConnectionRow &row)
 {
     return row.icon == "ok"_L1 || row.icon == "todo"_L1 || row.icon == "running"_L1;
 }
 
 /// Returns one summary row for each status among `rows`, such as "188 passed".
-QList<ConnectionRow> summarizeByStatus(const QList<ConnectionRow> &rows)
+QList<ConnectionRow> summaryRowsPerStatus(const QList<ConnectionRow> &rows)
 {
     QList<ConnectionRow> summaries;
     for (const ConnectionRow &row : rows) {
@@ -179,15 +179,15 @@ QList<ConnectionRow> summarizeByStatus(const QList<ConnectionRow> &rows)
 
 /// Shortens a list of test results that has more than `maxRows` rows. Warnings and failures move to
 /// the top, and the other results are collapsed into rows such as "188 passed".
-QList<ConnectionRow> limitRows(QList<ConnectionRow> rows, qsizetype maxRows)
+QList<ConnectionRow> collapseExcessRows(QList<ConnectionRow> rows, qsizetype maxRows)
 {
     if (rows.size() <= maxRows)
         return rows;
     std::stable_partition(rows.begin(), rows.end(),
-                          [](const ConnectionRow &row) { return !isWithoutProblem(row); });
+                          [](const ConnectionRow &row) { return !hasNoProblem(row); });
     const qsizetype problemCount =
-        std::distance(rows.begin(), std::ranges::find_if(rows, isWithoutProblem));
-    const QList<ConnectionRow> summaries = summarizeByStatus(rows.sliced(problemCount));
+        std::distance(rows.begin(), std::ranges::find_if(rows, hasNoProblem));
+    const QList<ConnectionRow> summaries = summaryRowsPerStatus(rows.sliced(problemCount));
     const qsizetype maxProblemRows = maxRows - summaries.size();
     const qsizetype shownProblemCount =
         problemCount <= maxProblemRows ? problemCount : std::max<qsizetype>(1, maxProblemRows - 1);
@@ -222,14 +222,14 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests)
     return rows;
 }
 
-QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype maxRows)
+QList<ConnectionRow> rowsGroupedByServer(const QList<ConnectionTest> &tests, qsizetype maxRows)
 {
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         if (test.state != TestState::Untested)
             rows.append(rowsForServer(test));
     }
-    return limitRows(rows, maxRows);
+    return collapseExcessRows(rows, maxRows);
 }
 
 QString durationText(std::chrono::milliseconds elapsedTime)

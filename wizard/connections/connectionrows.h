@@ -33,7 +33,7 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests);
 ///
 /// If there would be more than `maxRows` rows, the problems come first, and summary rows such as
 /// "188 passed" replace the remaining rows.
-QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype maxRows);
+QList<ConnectionRow> rowsGroupedByServer(const QList<ConnectionTest> &tests, qsizetype maxRows);
 
 /// Formats a duration for display, such as "38 ms" or "3.0 s".
 QString durationText(std::chrono::milliseconds elapsedTime);

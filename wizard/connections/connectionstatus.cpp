@@ -29,20 +29,20 @@ QString failedTestsText(int count)
     return Text::tr("%n connections failed", nullptr, count);
 }
 
-StepStatus statusWithFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
+StepStatus statusWithFailedTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts)
 {
     if (pageStatus.state != StepState::Complete && pageStatus.state != StepState::NotVisited)
         return pageStatus;
     StepStatus status = pageStatus;
-    status.warnings += counts.warned;
-    if (counts.failed > 0) {
-        status.summary = failedTestsText(counts.failed);
+    status.warnings += counts.warnedCount;
+    if (counts.failedCount > 0) {
+        status.summary = failedTestsText(counts.failedCount);
         status.state = StepState::Warning;
     }
     return status;
 }
 
-StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
+StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts)
 {
     const StepStatus untestedStatus{
         Text::tr("%n connections not tested", nullptr, counts.notPassedCount),
@@ -50,10 +50,10 @@ StepStatus statusWithPendingTests(const StepStatus &pageStatus, const Connection
     return statusWithFailedTests(counts.notPassedCount > 0 ? untestedStatus : pageStatus, counts);
 }
 
-QString progressText(const ConnectionCounts &counts, qsizetype finishedCount, qsizetype totalCount,
-                     const QString &nothingChangedMessage)
+QString progressText(const ConnectionTestCounts &counts, qsizetype finishedCount,
+                     qsizetype totalCount, const QString &nothingChangedMessage)
 {
-    if (counts.running > 0)
+    if (counts.runningCount > 0)
         return Text::tr("Testing %1 of %2. You can keep working.")
             .arg(finishedCount)
             .arg(totalCount);

@@ -19,24 +19,24 @@ constexpr auto kChangedSignalInterval = 100ms;
 /// because rebuilding is slow for a thousand nodes.
 constexpr auto kTestListRebuildDelay = 300ms;
 
-void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isStale)
+void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool isStale)
 {
-    ++counts.targets;
+    ++counts.targetCount;
     counts.isStale = counts.isStale || isStale;
     if (test.state == TestState::Running)
-        ++counts.running;
+        ++counts.runningCount;
     if (test.state == TestState::Stopped)
         ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // A host name lookup (the "hosts" test) opens no connection. It therefore counts as "not
-    // passed" only if it has failed, and not if it has yet to run.
+    // A server counts as "not passed" until it passes a test with its current settings. A host name
+    // lookup (the "hosts" test) opens no connection, so it counts only if it has failed.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassedCount;
     if (worstReportStatus == ProbeStatus::Failed)
-        ++counts.failed;
+        ++counts.failedCount;
     else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
-        ++counts.warned;
+        ++counts.warnedCount;
 }
 
 } // namespace
@@ -97,12 +97,12 @@ void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
     emit changed();
 }
 
-QList<ConnectionTest> ConnectionTests::tests(const QStringList &probes) const
+QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) const
 {
     QList<ConnectionTest> allTests;
-    for (const QString &probe : probesWithTargets(probes)) {
-        const bool isStale = isOutdated(probe);
-        for (ConnectionTest test : latestTests(probe)) {
+    for (const QString &probeName : probesWithTargets(probeNames)) {
+        const bool isStale = areResultsStale(probeName);
+        for (ConnectionTest test : latestTests(probeName)) {
             test.isStale = isStale;
             allTests.append(test);
         }
@@ -110,15 +110,15 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probes) const
     return allTests;
 }
 
-ConnectionCounts ConnectionTests::counts(const QStringList &probes) const
+ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) const
 {
-    ConnectionCounts counts;
-    for (const QString &probe : probesWithTargets(probes)) {
-        const bool isStale = isOutdated(probe);
-        const QList<ConnectionTest> latestResults = latestTests(probe);
-        for (const ConnectionTest &test : latestResults)
+    ConnectionTestCounts counts;
+    for (const QString &probeName : probesWithTargets(probeNames)) {
+        const bool isStale = areResultsStale(probeName);
+        const QList<ConnectionTest> testsOfProbe = latestTests(probeName);
+        for (const ConnectionTest &test : testsOfProbe)
             addToCounts(counts, test, isStale);
-        const auto run = m_latestRunByProbe.find(probe);
+        const auto run = m_latestRunByProbe.find(probeName);
         if (run == m_latestRunByProbe.end() || !run->second.endedAt.isValid())
             continue;
         counts.duration = std::max(counts.duration, run->second.duration);
@@ -128,57 +128,57 @@ ConnectionCounts ConnectionTests::counts(const QStringList &probes) const
     return counts;
 }
 
-QList<ProbeReport> ConnectionTests::reports(const QStringList &probes) const
+QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
 {
     QList<ProbeReport> reports;
-    for (const ConnectionTest &test : tests(probes)) {
+    for (const ConnectionTest &test : tests(probeNames)) {
         if (test.isStale)
             continue;
         for (const ProbeReport &report : test.reports) {
-            const bool isProblem =
+            const bool isWarningOrFailure =
                 report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
-            if (isProblem || test.state == TestState::Done)
+            if (isWarningOrFailure || test.state == TestState::Done)
                 reports.append(report);
         }
     }
     return reports;
 }
 
-QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
+QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
 {
     QStringList passwordNames;
-    for (const QString &probe : probesWithTargets(probes)) {
-        if (const QString passwordName = firstMissingPasswordName(probe, input());
+    for (const QString &probeName : probesWithTargets(probeNames)) {
+        if (const QString passwordName = firstMissingPasswordName(probeName, input());
             !passwordName.isEmpty())
             passwordNames.append(passwordName);
     }
     return passwordNames;
 }
 
-void ConnectionTests::start(const QStringList &probes)
+void ConnectionTests::start(const QStringList &probeNames)
 {
     // Discard the cached list of servers, so that the tests start from the current settings.
     invalidateTestCache();
-    for (const QString &probe : probesWithTargets(probes)) {
-        const auto run = m_latestRunByProbe.find(probe);
+    for (const QString &probeName : probesWithTargets(probeNames)) {
+        const auto run = m_latestRunByProbe.find(probeName);
         const bool isAlreadyRunning = run != m_latestRunByProbe.end() && run->second.isRunning() &&
-                                      run->second.scope == probeScope(probe, input());
-        if (!isAlreadyRunning && firstMissingPasswordName(probe, input()).isEmpty())
-            startProbe(probe);
+                                      run->second.scope == probeScope(probeName, input());
+        if (!isAlreadyRunning && firstMissingPasswordName(probeName, input()).isEmpty())
+            startProbe(probeName);
     }
     emit changed();
 }
 
-void ConnectionTests::stop(const QStringList &probes)
+void ConnectionTests::stop(const QStringList &probeNames)
 {
-    for (const QString &probe : probesWithTargets(probes)) {
-        const auto found = m_latestRunByProbe.find(probe);
+    for (const QString &probeName : probesWithTargets(probeNames)) {
+        const auto found = m_latestRunByProbe.find(probeName);
         if (found == m_latestRunByProbe.end())
             continue;
         ConnectionTestRun &run = found->second;
         run.cancel();
         for (qsizetype i = 0; i < run.tests.size(); ++i)
-            endTest(probe, i, TestState::Stopped);
+            endTest(probeName, i, TestState::Stopped);
     }
     emit changed();
 }
@@ -191,7 +191,7 @@ void ConnectionTests::invalidateTestCache()
 
 void ConnectionTests::discardAllRuns()
 {
-    for (auto &[probe, run] : m_latestRunByProbe)
+    for (auto &[probeName, run] : m_latestRunByProbe)
         run.cancel();
     m_latestRunByProbe.clear();
     invalidateTestCache();
@@ -206,10 +206,10 @@ const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByProbe(
 {
     if (!m_isTestCacheValid) {
         m_testCacheByProbe.clear();
-        m_orderedProbeNames.clear();
+        m_probeNamesInDisplayOrder.clear();
         for (const ProbeTask &task : m_taskFactory(input())) {
-            if (!m_orderedProbeNames.contains(task.probe))
-                m_orderedProbeNames.append(task.probe);
+            if (!m_probeNamesInDisplayOrder.contains(task.probe))
+                m_probeNamesInDisplayOrder.append(task.probe);
             m_testCacheByProbe[task.probe].append({task, TestState::Untested, false, {}});
         }
         m_isTestCacheValid = true;
@@ -217,59 +217,60 @@ const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByProbe(
     return m_testCacheByProbe;
 }
 
-QList<ConnectionTest> ConnectionTests::latestTests(const QString &probe) const
+QList<ConnectionTest> ConnectionTests::latestTests(const QString &probeName) const
 {
-    const auto run = m_latestRunByProbe.find(probe);
-    return run == m_latestRunByProbe.end() ? cachedTestsByProbe().value(probe) : run->second.tests;
+    const auto run = m_latestRunByProbe.find(probeName);
+    return run == m_latestRunByProbe.end() ? cachedTestsByProbe().value(probeName)
+                                           : run->second.tests;
 }
 
-/// Returns whether the user has changed the tested settings since the test last ran. `probe` is the
-/// kind of connection test, such as "hbase".
-bool ConnectionTests::isOutdated(const QString &probe) const
+/// Returns whether the user has changed the tested settings since the test last ran. `probeName` is
+/// the kind of connection test, such as "hbase".
+bool ConnectionTests::areResultsStale(const QString &probeName) const
 {
-    const auto run = m_latestRunByProbe.find(probe);
-    return run != m_latestRunByProbe.end() && run->second.scope != probeScope(probe, input());
+    const auto run = m_latestRunByProbe.find(probeName);
+    return run != m_latestRunByProbe.end() && run->second.scope != probeScope(probeName, input());
 }
 
 /// Returns the kinds of connection test, such as "hbase", that have at least one server or host
-/// name to test. If `probes` is not empty, only the kinds in that list are considered.
-QStringList ConnectionTests::probesWithTargets(const QStringList &probes) const
+/// name to test. If `probeNames` is not empty, only the kinds in that list are considered.
+QStringList ConnectionTests::probesWithTargets(const QStringList &probeNames) const
 {
     cachedTestsByProbe();
-    QStringList names = m_orderedProbeNames;
-    if (!probes.isEmpty())
-        names.removeIf([&probes](const QString &name) { return !probes.contains(name); });
+    QStringList names = m_probeNamesInDisplayOrder;
+    if (!probeNames.isEmpty())
+        names.removeIf([&probeNames](const QString &name) { return !probeNames.contains(name); });
     return names;
 }
 
-void ConnectionTests::startProbe(const QString &probe)
+void ConnectionTests::startProbe(const QString &probeName)
 {
-    ConnectionTestRun &run = m_latestRunByProbe[probe];
+    ConnectionTestRun &run = m_latestRunByProbe[probeName];
     run.cancel();
     run = {};
-    run.scope = probeScope(probe, input());
+    run.scope = probeScope(probeName, input());
     run.elapsedTimer.start();
-    run.tests = cachedTestsByProbe().value(probe);
+    run.tests = cachedTestsByProbe().value(probeName);
     for (ConnectionTest &test : run.tests)
         test.state = TestState::Running;
     for (qsizetype i = 0; i < run.tests.size(); ++i)
-        watchTest(probe, i, m_runner.start(run.tests[i].task));
+        watchTest(probeName, i, m_runner.start(run.tests[i].task));
 }
 
-void ConnectionTests::watchTest(const QString &probe, qsizetype index,
+void ConnectionTests::watchTest(const QString &probeName, qsizetype index,
                                 const QFuture<ProbeReport> &future)
 {
-    ConnectionTestRun &run = m_latestRunByProbe[probe];
+    ConnectionTestRun &run = m_latestRunByProbe[probeName];
     run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
     QFutureWatcher<ProbeReport> *watcher = run.watchers.back().get();
     connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
-            [this, watcher, probe, index](int resultIndex) {
-                m_latestRunByProbe[probe].tests[index].reports.append(
+            [this, watcher, probeName, index](int resultIndex) {
+                m_latestRunByProbe[probeName].tests[index].reports.append(
                     watcher->resultAt(resultIndex));
                 scheduleChangedSignal();
             });
-    connect(watcher, &QFutureWatcherBase::finished, this, [this, probe, index] {
-        endTest(probe, index, TestState::Done);
+    connect(watcher, &QFutureWatcherBase::finished, this, [this, probeName, index] {
+        endTest(probeName, index, TestState::Done);
         scheduleChangedSignal();
     });
     watcher->setFuture(future);
@@ -283,9 +284,9 @@ void ConnectionTests::scheduleChangedSignal()
         m_changedSignalTimer.start();
 }
 
-void ConnectionTests::endTest(const QString &probe, qsizetype index, TestState state)
+void ConnectionTests::endTest(const QString &probeName, qsizetype index, TestState state)
 {
-    ConnectionTestRun &run = m_latestRunByProbe[probe];
+    ConnectionTestRun &run = m_latestRunByProbe[probeName];
     if (run.tests[index].state != TestState::Running)
         return;
     run.tests[index].state = state;

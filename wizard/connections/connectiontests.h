@@ -39,16 +39,16 @@ struct ConnectionTest {
 };
 
 /// Counts how many of the servers and host names to test are in each test state.
-struct ConnectionCounts {
-    int targets = 0;
+struct ConnectionTestCounts {
+    int targetCount = 0;
     /// The number of servers that have not passed a test with their current settings. Host name
     /// lookups are included only if they failed.
     int notPassedCount = 0;
     /// The number of servers whose latest test failed, even if the settings have changed since.
-    int failed = 0;
+    int failedCount = 0;
     /// The number of servers whose test passed with warnings.
-    int warned = 0;
-    int running = 0;
+    int warnedCount = 0;
+    int runningCount = 0;
     int stoppedCount = 0;
     /// Whether the settings of any server have changed since that server was tested.
     bool isStale = false;
@@ -59,7 +59,7 @@ struct ConnectionCounts {
 
 /// Runs the connection tests for the plan of a session and keeps their results.
 ///
-/// The tests run in worker threads, so no function blocks. Many functions take a `probes` list,
+/// The tests run in worker threads, so no function blocks. Many functions take a `probeNames` list,
 /// which selects the kinds of test by name, such as "hbase". An empty list selects all kinds.
 class ConnectionTests : public QObject {
     Q_OBJECT
@@ -75,22 +75,22 @@ public:
 
     /// Returns each server or host name to test, together with its latest test results.
     ///
-    /// After a change of settings, the previously tested servers are listed until the next test.
+    /// If the settings change after a test, the list keeps the old servers until the next test.
     /// While the user is typing, the list may lag behind the plan.
-    QList<ConnectionTest> tests(const QStringList &probes = {}) const;
-    ConnectionCounts counts(const QStringList &probes = {}) const;
+    QList<ConnectionTest> tests(const QStringList &probeNames = {}) const;
+    ConnectionTestCounts counts(const QStringList &probeNames = {}) const;
     /// Returns the test results that are still valid for the current settings. An unfinished test
     /// contributes only its warnings and failures, so that it does not appear to have passed.
-    QList<ProbeReport> reports(const QStringList &probes = {}) const;
+    QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
     /// start() skips the connection tests that need them.
-    QStringList missingPasswords(const QStringList &probes = {}) const;
+    QStringList missingPasswordNames(const QStringList &probeNames = {}) const;
 
-    /// Starts the connection tests named in `probes`. Skips a test that is already running with the
-    /// current settings, or whose password is missing.
-    void start(const QStringList &probes = {});
+    /// Starts the connection tests named in `probeNames`. Skips a test that is already running with
+    /// the current settings, or whose password is missing.
+    void start(const QStringList &probeNames = {});
     /// Stops the tests immediately and keeps the results received so far.
-    void stop(const QStringList &probes = {});
+    void stop(const QStringList &probeNames = {});
 
 signals:
     /// Emitted when a test starts, ends or reports a result, or when the list of servers to test
@@ -116,20 +116,20 @@ private:
     void discardAllRuns();
     ProbeInput input() const;
     const QMap<QString, QList<ConnectionTest>> &cachedTestsByProbe() const;
-    QList<ConnectionTest> latestTests(const QString &probe) const;
-    bool isOutdated(const QString &probe) const;
-    QStringList probesWithTargets(const QStringList &probes) const;
-    void startProbe(const QString &probe);
-    void watchTest(const QString &probe, qsizetype index, const QFuture<ProbeReport> &future);
+    QList<ConnectionTest> latestTests(const QString &probeName) const;
+    bool areResultsStale(const QString &probeName) const;
+    QStringList probesWithTargets(const QStringList &probeNames) const;
+    void startProbe(const QString &probeName);
+    void watchTest(const QString &probeName, qsizetype index, const QFuture<ProbeReport> &future);
     void scheduleChangedSignal();
-    void endTest(const QString &probe, qsizetype index, TestState state);
+    void endTest(const QString &probeName, qsizetype index, TestState state);
 
     PlanSession &m_session;
     ProbeTaskFactory m_taskFactory;
     /// A cache of the servers to test, keyed by the kind of test, such as "hbase".
     mutable QMap<QString, QList<ConnectionTest>> m_testCacheByProbe;
     /// The kinds of connection test, such as "hbase", in display order.
-    mutable QStringList m_orderedProbeNames;
+    mutable QStringList m_probeNamesInDisplayOrder;
     mutable bool m_isTestCacheValid = false;
     QTimer m_changedSignalTimer;
     QTimer m_testListRebuildTimer;

@@ -10,7 +10,7 @@ namespace das {
 DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_createFunction([](const ProbeInput &input, const CancelCheck &isCancelled) {
+      m_databaseCreator([](const ProbeInput &input, const CancelCheck &isCancelled) {
           return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
       })
 {
@@ -32,8 +32,8 @@ void DatabaseCreation::start()
     const ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
     m_creationWatcher.setFuture(QtConcurrent::run(
         &m_threadPool,
-        [input, createFunction = m_createFunction](QPromise<Result<QStringList>> &promise) {
-            promise.addResult(createFunction(input, [&promise] { return promise.isCanceled(); }));
+        [input, databaseCreator = m_databaseCreator](QPromise<Result<QStringList>> &promise) {
+            promise.addResult(databaseCreator(input, [&promise] { return promise.isCanceled(); }));
         }));
 }
 

@@ -21,15 +21,15 @@ class DatabaseCreation : public QObject {
 public:
     /// A function that creates the databases and returns their names. It must return soon after
     /// `isCancelled` returns true.
-    using CreateFunction =
+    using DatabaseCreator =
         std::function<Result<QStringList>(const ProbeInput &input, const CancelCheck &isCancelled)>;
 
     explicit DatabaseCreation(PlanSession &session, QObject *parent = nullptr);
     ~DatabaseCreation() override;
     /// Replaces the function that creates the databases, so that tests need no database server.
-    void setCreateFunction(const CreateFunction &createFunction)
+    void setDatabaseCreator(const DatabaseCreator &databaseCreator)
     {
-        m_createFunction = createFunction;
+        m_databaseCreator = databaseCreator;
     }
 
     /// Starts creating the databases with the current plan and passwords. Does nothing if a
@@ -42,7 +42,7 @@ signals:
 
 private:
     PlanSession &m_session;
-    CreateFunction m_createFunction;
+    DatabaseCreator m_databaseCreator;
     QFutureWatcher<Result<QStringList>> m_creationWatcher;
     QThreadPool m_threadPool;
 };

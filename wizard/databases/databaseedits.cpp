@@ -155,7 +155,7 @@ void setUrl(DatabaseConnection &connection, const QString &url)
         connection.url.clear();
 }
 
-void clearRedundantUrl(DatabaseConnection &connection)
+void clearUrlMatchingFields(DatabaseConnection &connection)
 {
     const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(connection.url);
     if (parsedUrl && isSameUrl(connection.type->buildUrl(connection, parsedUrl->database),
@@ -200,10 +200,10 @@ void embedLocalRegistries(ClusterPlan &plan)
     plan.databases.local.connection.clear();
 }
 
-void moveLocalRegistries(ClusterPlan &plan, const QString &connection)
+void moveLocalRegistries(ClusterPlan &plan, const QString &connectionName)
 {
     plan.databases.local.isEmbedded = false;
-    plan.databases.local.connection = connection;
+    plan.databases.local.connection = connectionName;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         if (plan.nodes[i].database.isEmpty())
             plan.nodes[i].database = suggestLocalDatabaseName(plan, i);

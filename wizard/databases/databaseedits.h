@@ -31,7 +31,7 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
 void setUrl(DatabaseConnection &connection, const QString &url);
 /// Clears the connection's custom JDBC URL if the host, port and parameter fields generate an
 /// equivalent URL. Any password in the custom URL is discarded.
-void clearRedundantUrl(DatabaseConnection &connection);
+void clearUrlMatchingFields(DatabaseConnection &connection);
 
 /// Returns whether any shared database has its own user name, which overrides the user name of the
 /// server connection.
@@ -46,8 +46,8 @@ void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
                   const QString &connection);
 /// Makes each node keep its own registry database in an embedded H2 file instead of on a server.
 void embedLocalRegistries(ClusterPlan &plan);
-/// Makes each node keep its own registry database on the database server called `connection`. A
+/// Makes each node keep its own registry database on the database server `connectionName`. A
 /// node whose database has no name yet gets a default name.
-void moveLocalRegistries(ClusterPlan &plan, const QString &connection);
+void moveLocalRegistries(ClusterPlan &plan, const QString &connectionName);
 
 } // namespace das

@@ -30,15 +30,15 @@ StateText noSetupNeededState()
 
 bool isEditable(const DatabaseRow &row, int column)
 {
-    // For embedded H2 databases and for each node's own registry database, the user can choose only
-    // the location: a database server or an embedded file.
+    // The rows of embedded H2 databases and of the local registries let the user choose only where
+    // the database is stored: on a database server or in an embedded file.
     const bool isOnlyLocationEditable =
-        row.purpose == kLocalRegistryJsonKey || row.hasLocationChoice;
+        row.purposeKey == kLocalRegistryJsonKey || row.canChooseStorageLocation;
     switch (column) {
     case DatabaseModel::NameColumn:
-        return !row.isSchema && (!isOnlyLocationEditable || row.hasLocationChoice);
+        return !row.isSchema && (!isOnlyLocationEditable || row.canChooseStorageLocation);
     case DatabaseModel::UserColumn:
-        return !isOnlyLocationEditable || (row.isSchema && row.hasLocationChoice);
+        return !isOnlyLocationEditable || (row.isSchema && row.canChooseStorageLocation);
     case DatabaseModel::PasswordColumn:
         return !isOnlyLocationEditable;
     default:
@@ -84,7 +84,8 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
     const DatabaseRow &row = rows()[index.row()];
     const int column = index.column();
     if (role == CellDelegate::ChoicesRole)
-        return column == ConnectionColumn || (row.hasLocationChoice && isEditable(row, column))
+        return column == ConnectionColumn ||
+                       (row.canChooseStorageLocation && isEditable(row, column))
                    ? locationChoices(row)
                    : QStringList();
     if (column == PasswordColumn && role == CellDelegate::IsPasswordRole)
@@ -108,14 +109,14 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     const DatabaseRow row = rows()[index.row()];
     const QString text = value.toString().trimmed();
     if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty()) {
-        moveToLocation(row, value.toInt());
+        moveToStorageLocation(row, value.toInt());
     } else if (index.column() == PasswordColumn) {
         setPassword(row, value.toString());
     } else if (index.column() == NameColumn || row.isSchema) {
-        rename(*sharedDatabaseForKey(row.purpose), text);
+        rename(*sharedDatabaseForKey(row.purposeKey), text);
     } else {
         m_session.update(tr("change of a database user"), [&row, &text](ClusterPlan &plan) {
-            Database &database = plan.databases.*sharedDatabaseForKey(row.purpose)->member;
+            Database &database = plan.databases.*sharedDatabaseForKey(row.purposeKey)->member;
             database.user = text == plan.connectionOf(database).user ? QString() : text;
         });
     }
@@ -124,8 +125,8 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
 
 QModelIndex DatabaseModel::cellForKey(const QString &settingPath) const
 {
-    const QString purpose = settingPath.section(u'/', 1, 1);
-    const auto row = std::ranges::find(rows(), purpose, &DatabaseRow::purpose);
+    const QString purposeKey = settingPath.section(u'/', 1, 1);
+    const auto row = std::ranges::find(rows(), purposeKey, &DatabaseRow::purposeKey);
     if (!settingPath.startsWith("databases/"_L1) || row == rows().end())
         return {};
     const QString value = settingPath.section(u'/', 2);
@@ -172,15 +173,15 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     const Database &database = plan.databases.*sharedDatabase.member;
     const DatabaseConnection &connection = plan.connectionOf(database);
     const QString name = databaseNameOf(plan, database);
-    DatabaseRow row{.purpose = sharedDatabase.key,
+    DatabaseRow row{.purposeKey = sharedDatabase.key,
                     .purposeTitle = Text::tr(sharedDatabase.title),
                     .connection = connectionTitle(connection),
                     .isSchema = connection.type->usesUserAsDatabase};
     if (database.isEmbedded) {
-        row.hasLocationChoice = plan.connections.size() == 1;
+        row.canChooseStorageLocation = plan.connections.size() == 1;
         row.connection = embeddedDatabaseText();
         (row.isSchema ? row.user : row.name) =
-            row.hasLocationChoice ? embeddedDatabaseText() : QString();
+            row.canChooseStorageLocation ? embeddedDatabaseText() : QString();
         row.state = noSetupNeededState();
         return row;
     }
@@ -204,17 +205,17 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
     const ClusterPlan &plan = m_session.plan();
     const Database &localRegistry = plan.databases.local;
     const DatabaseConnection &connection = plan.connectionOf(localRegistry);
-    DatabaseRow row{.purpose = kLocalRegistryJsonKey,
+    DatabaseRow row{.purposeKey = kLocalRegistryJsonKey,
                     .purposeTitle = tr("Local registry (one per node)"),
                     .connection = localRegistry.isEmbedded ? embeddedDatabaseText()
                                                            : connectionTitle(connection),
                     .isSchema = connection.type->usesUserAsDatabase,
-                    .hasLocationChoice = plan.connections.size() == 1};
+                    .canChooseStorageLocation = plan.connections.size() == 1};
     QStringList names;
     for (const NodePlan &node : plan.nodes)
         names.append(node.database);
     QString &name = row.isSchema ? row.user : row.name;
-    if (row.hasLocationChoice)
+    if (row.canChooseStorageLocation)
         name = row.connection;
     else if (!localRegistry.isEmbedded)
         name = tr("one per node");
@@ -227,21 +228,21 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
 
 QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
 {
-    QStringList locations;
+    QStringList locationTitles;
     for (const DatabaseConnection &connection : m_session.plan().connections)
-        locations.append(connectionTitle(connection));
-    const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
+        locationTitles.append(connectionTitle(connection));
+    const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purposeKey);
     // An embedded H2 file cannot be shared between nodes, so offer it only for each node's own
     // registry database and for the metrics database (facts: databases, purposes).
     if (sharedDatabase == nullptr || sharedDatabase->tables == TableCreationMethod::MetricsScript)
-        locations.append(embeddedDatabaseText());
-    return locations;
+        locationTitles.append(embeddedDatabaseText());
+    return locationTitles;
 }
 
-void DatabaseModel::moveToLocation(const DatabaseRow &row, int locationIndex)
+void DatabaseModel::moveToStorageLocation(const DatabaseRow &row, int locationIndex)
 {
     m_session.update(tr("move of a database"), [&row, locationIndex](ClusterPlan &plan) {
-        const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purpose);
+        const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purposeKey);
         const bool isEmbedded = locationIndex >= plan.connections.size();
         const QString connection = isEmbedded ? QString() : plan.connections[locationIndex].name;
         if (sharedDatabase != nullptr && isEmbedded)
@@ -271,7 +272,7 @@ void DatabaseModel::rename(const SharedDatabase &sharedDatabase, const QString &
 void DatabaseModel::setPassword(const DatabaseRow &row, const QString &password)
 {
     Secrets secrets = m_session.secrets();
-    const QString name = databasePasswordName(row.purpose);
+    const QString name = databasePasswordName(row.purposeKey);
     if (password.isEmpty())
         secrets.remove(name);
     else

@@ -11,17 +11,21 @@ struct SharedDatabase;
 /// One row of the table on the Databases page. Each shared database has a row. One more row covers
 /// the "local registries", which are the registry databases that each node has for itself.
 struct DatabaseRow {
-    /// The key that identifies the database in the plan file, such as "users" or "local".
-    QString purpose;
+    /// The database's JSON key in the plan file, such as "users" or "local".
+    QString purposeKey;
     QString purposeTitle; ///< The purpose for display, such as "Shared registry".
     QString connection;
     QString name = {};
     QString user = {};
-    QString password = {}; ///< A placeholder that shows whether a password is set.
-    bool isSchema = false; ///< Whether the database is a user (schema), as in Oracle.
-    /// If true, the name cell is a combo box that offers the database servers and the embedded H2
-    /// file. If false, the cell is a text field.
-    bool hasLocationChoice = false;
+    /// The text of the password cell: dots if the database has its own password, or a text such as
+    /// "same as above". It is never the real password.
+    QString password = {};
+    /// Whether the server, such as Oracle, stores this data in the schema of a database user
+    /// instead of in a named database.
+    bool isSchema = false;
+    /// If true, the Name column lets the user choose where the database is stored: on one of the
+    /// servers or in an embedded H2 file. If false, it holds the database name.
+    bool canChooseStorageLocation = false;
     StateText state = {};
 
     bool operator==(const DatabaseRow &) const = default;
@@ -63,7 +67,7 @@ private:
     /// Returns the items of the combo box that chooses where a database is stored: each database
     /// server, and then the embedded H2 file if this database may be embedded.
     QStringList locationChoices(const DatabaseRow &row) const;
-    void moveToLocation(const DatabaseRow &row, int locationIndex);
+    void moveToStorageLocation(const DatabaseRow &row, int locationIndex);
     void rename(const SharedDatabase &sharedDatabase, const QString &name);
     void setPassword(const DatabaseRow &row, const QString &password);
 

@@ -53,11 +53,11 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 {
     if (countIssues(issues).errors > 0)
         return u"error"_s;
-    const auto isFinishedTestOfConnection =
+    const auto hasCurrentResult =
         [settingPath = connectionPlanKey(connection, "host"_L1)](const ConnectionTest &test) {
             return test.task.where == settingPath && test.state == TestState::Done && !test.isStale;
         };
-    const auto test = std::ranges::find_if(tests, isFinishedTestOfConnection);
+    const auto test = std::ranges::find_if(tests, hasCurrentResult);
     if (test == tests.end())
         return u"todo"_s;
     return test->hasPassed() ? u"ok"_s : u"warning"_s;
@@ -74,15 +74,15 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     addHeaderButtons();
     body()->addWidget(m_tabs);
     m_form = addForm();
-    m_form->setIssueExclusionFilter(&ServerRows::displaysIssue);
+    m_form->setIssueExclusionFilter(&ServerRows::alreadyShowsIssue);
     m_serverRows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
-    addTable();
+    addDatabaseTable();
     addConnectionTestPanel();
     addSqlPopover();
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
-            loadTabs(plan());
+            loadConnectionTabs(plan());
             loadTable(plan());
         }
     });
@@ -121,7 +121,7 @@ bool DatabasesPage::focusField(const QString &settingPath)
         return true;
     }
     if (settingPath.startsWith("connections/"_L1)) {
-        loadTabs(plan());
+        loadConnectionTabs(plan());
         const DatabaseConnection connection =
             connectionNamed(plan(), settingPath.section(u'/', 1, 1));
         m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(connection)));
@@ -140,7 +140,7 @@ QString DatabasesPage::helpText() const
 
 void DatabasesPage::load(const ClusterPlan &plan)
 {
-    loadTabs(plan);
+    loadConnectionTabs(plan);
     m_serverRows->setConnection(currentConnectionName());
     m_form->load(plan);
     m_serverRows->load(plan);
@@ -156,16 +156,16 @@ void DatabasesPage::addHeaderButtons()
     QPushButton *addConnectionButton =
         newButton(tr("&Add connection"), u"addConnectionButton"_s, u"add"_s);
     addConnectionButton->setToolTip(tr("For databases on another server"));
-    connect(m_removeButton, &QPushButton::clicked, this, &DatabasesPage::removeServer);
-    connect(addConnectionButton, &QPushButton::clicked, this, &DatabasesPage::addServer);
+    connect(m_removeButton, &QPushButton::clicked, this, &DatabasesPage::removeCurrentConnection);
+    connect(addConnectionButton, &QPushButton::clicked, this, &DatabasesPage::addConnectionTab);
     headerButtonLayout()->addWidget(m_removeButton, 0, Qt::AlignBottom);
     headerButtonLayout()->addWidget(addConnectionButton, 0, Qt::AlignBottom);
 }
 
-void DatabasesPage::addTable()
+void DatabasesPage::addDatabaseTable()
 {
     auto *headerLayout = newLayout<QHBoxLayout>();
-    m_tableHint = new SecondaryLabel;
+    m_databaseTableHint = new SecondaryLabel;
     m_separateUsersCheckBox = new QCheckBox(tr("Separate user &for each database"));
     m_separateUsersCheckBox->setObjectName(u"accountsCheck"_s);
     setHelp(*m_separateUsersCheckBox,
@@ -177,13 +177,13 @@ void DatabasesPage::addTable()
     });
     m_createButton = newButton({}, u"createDatabasesButton"_s);
     connect(m_createButton, &QPushButton::clicked, this,
-            [this] { askToCreateDatabases(databasesToCreate(tests())); });
+            [this] { askToCreateDatabases(databasesToCreate(databaseServerTests())); });
     QPushButton *showSqlButton = newButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {
         m_sqlPopover->openAt(showSqlButton, Grid(this).chars(kSqlPopoverWidthChars));
     });
     headerLayout->addWidget(newHeading(tr("Databases")));
-    headerLayout->addWidget(m_tableHint, 1);
+    headerLayout->addWidget(m_databaseTableHint, 1);
     headerLayout->addWidget(m_separateUsersCheckBox);
     headerLayout->addWidget(m_createButton);
     headerLayout->addWidget(showSqlButton);
@@ -229,13 +229,13 @@ QString DatabasesPage::currentConnectionName() const
     return connectionNamed(plan(), m_tabs->tabData(m_tabs->currentIndex()).toString()).name;
 }
 
-QList<ConnectionTest> DatabasesPage::tests() const
+QList<ConnectionTest> DatabasesPage::databaseServerTests() const
 {
     return ConnectionTests::of(session()).tests({kDatabaseProbe});
 }
 
 /// Updates the tabs, which are in the same order as the plan's connections.
-void DatabasesPage::loadTabs(const ClusterPlan &plan)
+void DatabasesPage::loadConnectionTabs(const ClusterPlan &plan)
 {
     const QSignalBlocker blocker(m_tabs);
     const QString selectedConnectionName = currentConnectionName();
@@ -244,12 +244,13 @@ void DatabasesPage::loadTabs(const ClusterPlan &plan)
         m_tabs->removeTab(m_tabs->count() - 1);
     while (m_tabs->count() < count)
         m_tabs->addTab({});
-    const QList<ConnectionTest> connectionTests = tests();
+    const QList<ConnectionTest> allServerTests = databaseServerTests();
     for (int i = 0; i < count; ++i) {
         const DatabaseConnection &connection = plan.connections[i];
-        const QList<Issue> issues = session().issuesUnder({u"connections/"_s + connection.name});
+        const QList<Issue> issues =
+            session().issuesForSettings({u"connections/"_s + connection.name});
         m_tabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
-        m_tabs->setTabIcon(i, icon(connectionTabIcon(connectionTests, issues, connection)));
+        m_tabs->setTabIcon(i, icon(connectionTabIcon(allServerTests, issues, connection)));
         m_tabs->setTabData(i, connection.name);
         if (connection.name == selectedConnectionName)
             m_tabs->setCurrentIndex(i);
@@ -270,13 +271,14 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
         m_table->setColumnHidden(column, !m_model->shouldShowColumn(column));
     m_table->fitColumnsToWidth();
     m_table->updateGeometry();
-    m_tableHint->setText(plan.connections.size() > 1 ? tr("Choose a connection for each database")
-                         : areAllDatabasesSchemas
-                             ? tr("In Oracle, each database is a user (schema)")
-                             : QString());
+    m_databaseTableHint->setText(
+        plan.connections.size() > 1 ? tr("Choose a connection for each database")
+        : areAllDatabasesSchemas    ? tr("In Oracle, each database is a user (schema)")
+                                    : QString());
     m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas);
     m_separateUsersCheckBox->setChecked(hasSeparateUsers(plan));
-    const auto missingDatabaseCount = static_cast<int>(databasesToCreate(tests()).size());
+    const auto missingDatabaseCount =
+        static_cast<int>(databasesToCreate(databaseServerTests()).size());
     m_createButton->setText(tr("&Create %n databases...", nullptr, missingDatabaseCount));
     m_createButton->setVisible(missingDatabaseCount > 0);
     const bool hasLocalRegistriesOnServer =
@@ -289,7 +291,7 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     m_localRegistryHint->setVisible(hasLocalRegistriesOnServer);
 }
 
-void DatabasesPage::addServer()
+void DatabasesPage::addConnectionTab()
 {
     QString newConnectionName;
     session().update(tr("new connection"), [&newConnectionName](ClusterPlan &plan) {
@@ -298,7 +300,7 @@ void DatabasesPage::addServer()
     focusField(u"connections/%1/host"_s.arg(newConnectionName));
 }
 
-void DatabasesPage::removeServer()
+void DatabasesPage::removeCurrentConnection()
 {
     session().update(
         tr("removal of a connection"),
@@ -329,7 +331,7 @@ void DatabasesPage::onDatabasesCreated(const Result<QStringList> &createdDatabas
         m_connectionTestPanel->showNote(createdDatabases.error().text());
         return;
     }
-    m_connectionTestPanel->start(); // Test again, so that the table shows the new databases.
+    m_connectionTestPanel->startTests(); // Test again, so that the table shows the new databases.
     m_connectionTestPanel->showNote(
         tr("%n databases created.", nullptr, int(createdDatabases->size())));
 }

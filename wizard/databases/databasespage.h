@@ -38,16 +38,16 @@ protected:
 
 private:
     void addHeaderButtons();
-    void addTable();
+    void addDatabaseTable();
     void addConnectionTestPanel();
     void addSqlPopover();
     /// Returns the name of the connection whose tab is selected.
     QString currentConnectionName() const;
-    QList<ConnectionTest> tests() const;
-    void loadTabs(const ClusterPlan &plan);
+    QList<ConnectionTest> databaseServerTests() const;
+    void loadConnectionTabs(const ClusterPlan &plan);
     void loadTable(const ClusterPlan &plan);
-    void addServer();
-    void removeServer();
+    void addConnectionTab();
+    void removeCurrentConnection();
     void askToCreateDatabases(const QStringList &databaseNames);
     void onDatabasesCreated(const Result<QStringList> &createdDatabases);
 
@@ -57,7 +57,7 @@ private:
     ServerRows *m_serverRows;
     DatabaseModel *m_model;
     PlanTable *m_table = nullptr;
-    SecondaryLabel *m_tableHint = nullptr;
+    SecondaryLabel *m_databaseTableHint = nullptr;
     SecondaryLabel *m_localRegistryHint = nullptr;
     QCheckBox *m_separateUsersCheckBox = nullptr;
     QPushButton *m_createButton = nullptr;

@@ -27,7 +27,7 @@ const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
     return found == test.reports.end() ? nullptr : &*found;
 }
 
-StateText existingDatabaseState(const ProbeReport &report, const QString &name)
+StateText tableCountState(const ProbeReport &report, const QString &name)
 {
     const QJsonValue tableCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
     if (!tableCount.isDouble())
@@ -39,16 +39,16 @@ StateText existingDatabaseState(const ProbeReport &report, const QString &name)
 /// Returns whether the results panel hides a step of the connection test. Minor steps, such as the
 /// TLS check, are hidden unless they found a problem. The warning about missing databases is also
 /// hidden, because the table of databases already marks them as missing.
-bool isHiddenCheck(const QString &check, const ProbeReport *report)
+bool isHiddenCheck(const QString &checkId, const ProbeReport *report)
 {
-    static const QStringList minorCheckIds{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
-                                           u"encoding"_s,     u"settings"_s, u"driver"_s};
-    if (!minorCheckIds.contains(check))
+    static const QStringList hideableCheckIds{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
+                                              u"encoding"_s,     u"settings"_s, u"driver"_s};
+    if (!hideableCheckIds.contains(checkId))
         return false;
     if (report == nullptr || report->status == ProbeStatus::Passed ||
         report->status == ProbeStatus::Skipped)
         return true;
-    return report->status == ProbeStatus::Warned && check == kDatabasesCheckId;
+    return report->status == ProbeStatus::Warned && checkId == kDatabasesCheckId;
 }
 
 /// Returns a copy of the connection test without the minor steps that the results panel hides.
@@ -87,20 +87,22 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
         const QStringList missingDatabaseNames =
             stringListFromReport(*report, kMissingDatabasesReportKey);
         const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
-        const auto missingCount = static_cast<int>(
+        const auto missingDatabaseCount = static_cast<int>(
             std::ranges::count_if(databaseNames, [&missingDatabaseNames](const QString &name) {
                 return missingDatabaseNames.contains(name);
             }));
-        const bool isAnyUncreatable =
+        const bool hasUncreatableDatabase =
             std::ranges::any_of(databaseNames, [&uncreatableDatabases](const QString &name) {
                 return uncreatableDatabases.contains(name);
             });
-        const QString icon = isAnyUncreatable ? u"warning"_s : u"todo"_s;
-        if (missingCount == databaseNames.size())
+        const QString icon = hasUncreatableDatabase ? u"warning"_s : u"todo"_s;
+        if (missingDatabaseCount == databaseNames.size())
             return {icon, Text::tr("missing")};
-        if (missingCount > 0)
-            return {icon, Text::tr("%1 of %2 missing").arg(missingCount).arg(databaseNames.size())};
-        return databaseNames.size() == 1 ? existingDatabaseState(*report, databaseNames.first())
+        if (missingDatabaseCount > 0)
+            return {
+                icon,
+                Text::tr("%1 of %2 missing").arg(missingDatabaseCount).arg(databaseNames.size())};
+        return databaseNames.size() == 1 ? tableCountState(*report, databaseNames.first())
                                          : StateText{u"ok"_s, Text::tr("all exist")};
     }
     return {u"todo"_s, Text::tr("not tested")};
@@ -127,12 +129,12 @@ QList<ConnectionRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
 {
     if (tests.size() == 1)
         return rowsPerCheck({withoutHiddenChecks(tests.first())});
-    const ClusterPlan testedPlan = withConnectionsForUrls(plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);
-        for (ConnectionRow row : rowsPerTarget({withoutHiddenChecks(test)}, tests.size())) {
-            row.title = connectionTitle(connectionNamed(testedPlan, name));
+        for (ConnectionRow row : rowsGroupedByServer({withoutHiddenChecks(test)}, tests.size())) {
+            row.title = connectionTitle(connectionNamed(planWithUrlConnections, name));
             rows.append(row);
         }
     }

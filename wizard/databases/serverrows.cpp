@@ -73,7 +73,7 @@ void ServerRows::setConnection(const QString &name)
     m_rememberPasswordCheckBox->setPasswordName(password);
 }
 
-bool ServerRows::displaysIssue(const Issue &issue)
+bool ServerRows::alreadyShowsIssue(const Issue &issue)
 {
     return issue.id == "mysql.driver-jar.missing"_L1 && !issue.fix.apply;
 }
@@ -182,7 +182,7 @@ void ServerRows::addUrlRow()
              },
          .onEditingFinished =
              [this](ClusterPlan &plan) {
-                 clearRedundantUrl(connectionNamed(plan, m_connectionName));
+                 clearUrlMatchingFields(connectionNamed(plan, m_connectionName));
              }});
     m_urlRow->showSettingIssuesAt(connectionPlanKey("urlOptions"_L1), url);
     QPushButton *hostAndPortButton =
@@ -214,11 +214,11 @@ void ServerRows::addRememberPasswordRow()
         new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
-    QLabel *explanationLabel = row->addSecondaryText(u"passwordKeptLabel"_s);
-    const auto updateExplanation = [this, explanationLabel] {
-        explanationLabel->setText(m_rememberPasswordCheckBox->explanation());
+    QLabel *passwordStorageLabel = row->addSecondaryText(u"passwordKeptLabel"_s);
+    const auto updateExplanation = [this, passwordStorageLabel] {
+        passwordStorageLabel->setText(m_rememberPasswordCheckBox->explanation());
     };
-    connect(m_rememberPasswordCheckBox, &RememberCheck::changed, explanationLabel,
+    connect(m_rememberPasswordCheckBox, &RememberCheck::changed, passwordStorageLabel,
             updateExplanation);
     updateExplanation();
 }
@@ -242,10 +242,10 @@ void ServerRows::chooseDriverJar()
         [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool isNewMysqlDriver = identifyJarByFileName(path).isNewConnectorJ();
+                const bool usesNewDriverClass = identifyJarByFileName(path).isNewConnectorJ();
                 connection.driverJar = path;
                 connection.driverClass =
-                    connection.type->driverClassNames[isNewMysqlDriver ? 1 : 0];
+                    connection.type->driverClassNames[usesNewDriverClass ? 1 : 0];
             });
         });
 }

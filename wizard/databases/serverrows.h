@@ -27,8 +27,9 @@ public:
     /// Makes the rows show and edit the connection called `name`.
     void setConnection(const QString &name);
     /// Returns whether the rows already display `issue`, so that the form need not repeat it.
-    static bool displaysIssue(const Issue &issue);
-    /// Updates the rows from `plan`. Call this function after Form::load().
+    static bool alreadyShowsIssue(const Issue &issue);
+    /// Shows the rows that apply to the connection in `plan`, and updates the driver text and the
+    /// URL preview. Call this function after Form::load(), which fills in the fields.
     void load(const ClusterPlan &plan);
 
 private:

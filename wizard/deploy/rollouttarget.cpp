@@ -184,7 +184,7 @@ void RolloutTarget::start()
     RolloutAccess access = m_fields->access();
     access.acceptedKeys = m_look->acceptedKeys();
     access.leftOut = m_look->leftOut();
-    DeploymentState::of(session()).remember(access);
+    DeploymentState::of(session()).saveAccess(access);
     access.ignoresChecks = m_look->countNotReady() > 0; // confirm() has asked
     access.pause = m_isTold ? RolloutPause::None : RolloutPause::Changes;
     access.takesOver = std::exchange(m_takesOver, false);

@@ -128,19 +128,20 @@ void DeploymentSyncPage::addRepositoryRows()
 void DeploymentSyncPage::addJarRow()
 {
     FormRow *row = m_form->addRow();
-    m_clientJarList = new PathList(
+    m_svnLibraryList = new PathList(
         u"clientJar"_s, kMaxVisibleJarRows,
         {.accessibleName = tr("SVN client libraries"),
          .addButtonText = tr("&Choose..."),
          .addButtonAccessibleName = tr("Choose an SVN client library to add"),
          .help = tr("SVNKit and Trilead (jar files). Product packs do not include them.")});
-    row->addField(tr("SVN client &libraries"), m_clientJarList, u"deploymentSync/clientJars"_s,
+    row->addField(tr("SVN client &libraries"), m_svnLibraryList, u"deploymentSync/clientJars"_s,
                   kNoWidthLimit, [this](const ClusterPlan &plan) {
-                      m_clientJarList->setPaths(plan.deploymentSync.clientJars);
+                      m_svnLibraryList->setPaths(plan.deploymentSync.clientJars);
                   });
     row->setExplanation(tr("Without them, nothing is synchronized."));
-    connect(m_clientJarList, &PathList::addRequested, this, &DeploymentSyncPage::addClientJar);
-    connect(m_clientJarList, &PathList::pathsRemoved, this,
+    connect(m_svnLibraryList, &PathList::addRequested, this,
+            &DeploymentSyncPage::addSvnClientLibrary);
+    connect(m_svnLibraryList, &PathList::pathsRemoved, this,
             [this](const QStringList &remainingJars) {
                 session().update(tr("removal of an SVN client library"),
                                  [&remainingJars](ClusterPlan &plan) {
@@ -182,7 +183,7 @@ void DeploymentSyncPage::setSyncKind(SyncKind kind)
     });
 }
 
-void DeploymentSyncPage::addClientJar()
+void DeploymentSyncPage::addSvnClientLibrary()
 {
     dialogs().openFile(tr("Choose an SVN client library"), tr("Java archives (*.jar)"), u"jars"_s,
                        [this](const QString &path) {

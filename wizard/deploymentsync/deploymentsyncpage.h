@@ -35,13 +35,13 @@ private:
     void addJarRow();
     void addSvnCommitNodeRow();
     void setSyncKind(SyncKind kind);
-    void addClientJar();
+    void addSvnClientLibrary();
 
     Form *m_form;
     ChoiceCard *m_svnCard = nullptr;
     ChoiceCard *m_noSyncCard = nullptr;
     QList<QWidget *> m_svnWidgets; ///< The widgets that are visible only if Subversion is chosen.
-    PathList *m_clientJarList = nullptr;
+    PathList *m_svnLibraryList = nullptr;
     ConnectionPanel *m_connectionTestPanel = nullptr;
 };
 

@@ -98,9 +98,9 @@ QString TopologyPage::helpText() const
 
 void TopologyPage::testConnections()
 {
-    const QStringList missing = m_tests.missingPasswords();
+    const QStringList missing = m_tests.missingPasswordNames();
     m_tests.start();
-    const bool isAsked = m_tests.counts().running == 0 && !missing.isEmpty();
+    const bool isAsked = m_tests.counts().runningCount == 0 && !missing.isEmpty();
     if (isAsked) // there was nothing else to test
         emit goToFieldRequested(planKeyForPassword(missing.first()));
 }
@@ -123,7 +123,7 @@ void TopologyPage::load(const ClusterPlan &plan)
 
 void TopologyPage::testOrStop()
 {
-    if (m_tests.counts().running > 0)
+    if (m_tests.counts().runningCount > 0)
         m_tests.stop();
     else
         testConnections();
@@ -131,20 +131,20 @@ void TopologyPage::testOrStop()
 
 void TopologyPage::showTests()
 {
-    const ConnectionCounts counts = m_tests.counts();
-    m_tools->showTests(counts.running > 0, counts.targets > 0, testsText(counts));
+    const ConnectionTestCounts counts = m_tests.counts();
+    m_tools->showTests(counts.runningCount > 0, counts.targetCount > 0, testsText(counts));
 }
 
-QString TopologyPage::testsText(const ConnectionCounts &counts) const
+QString TopologyPage::testsText(const ConnectionTestCounts &counts) const
 {
-    QString text = progressText(counts, counts.targets - counts.running, counts.targets,
-                                tr("Nothing was changed."));
+    QString text = progressText(counts, counts.targetCount - counts.runningCount,
+                                counts.targetCount, tr("Nothing was changed."));
     if (const int services = serviceCount(); text.isEmpty() && counts.notPassedCount > services)
         return tr("%1 to %2")
             .arg(tr("%n connections", nullptr, counts.notPassedCount),
                  tr("%n services", nullptr, services));
-    const QString left = serviceTitlesForPasswords(plan(), m_tests.missingPasswords());
-    if (counts.running == 0 && counts.lastTestEndedAt.isValid() && !left.isEmpty())
+    const QString left = serviceTitlesForPasswords(plan(), m_tests.missingPasswordNames());
+    if (counts.runningCount == 0 && counts.lastTestEndedAt.isValid() && !left.isEmpty())
         text = tr("%1 Password missing: %2.").arg(text, left);
     return text;
 }
@@ -203,7 +203,7 @@ std::optional<Issue> TopologyPage::issueOf(const TopologyRow &row) const
     const bool isNode = nodeIndexOf(row) >= 0;
     const std::optional<Issue> tested = testedIssueOf(row);
     for (const Issue &issue : session().issues()) {
-        const bool isHere = isNode ? matchesAnyKeyPrefix(issue.where, {row.where})
+        const bool isHere = isNode ? matchesAnySettingPrefix(issue.where, {row.where})
                                    : boxOfKey(issue.where, plan()) == row.boxId;
         if (isHere)
             return tested && tested->severity > issue.severity ? tested : issue;
@@ -218,7 +218,7 @@ std::optional<Issue> TopologyPage::testedIssueOf(const TopologyRow &row) const
     const bool isNode = nodeIndexOf(row) >= 0;
     reports.removeIf([this, &row, isNode](const ProbeReport &report) {
         if (isNode || report.where.startsWith("nodes/"_L1))
-            return !isNode || !matchesAnyKeyPrefix(report.where, {row.where});
+            return !isNode || !matchesAnySettingPrefix(report.where, {row.where});
         const QString element = diagramElementId(report, plan());
         const bool isMember = element.startsWith(quorumKey({}));
         return element != row.boxId && !(isMember && row.boxId == kHBaseBox);

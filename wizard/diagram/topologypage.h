@@ -40,7 +40,7 @@ private:
     void fixSelected();
 
     int serviceCount() const;
-    QString testsText(const ConnectionCounts &counts) const;
+    QString testsText(const ConnectionTestCounts &counts) const;
     const TopologyRow *rowOf(const QString &boxId) const;
     std::optional<Issue> issueOf(const TopologyRow &row) const;
     std::optional<Issue> testedIssueOf(const TopologyRow &row) const;

@@ -19,7 +19,8 @@ namespace das {
 
 namespace {
 
-/// Returns the description of the shared database that stores the events if HBase is not used.
+/// Returns the entry of sharedDatabases() for the database that stores the events if HBase is not
+/// used.
 const SharedDatabase &eventDatabase()
 {
     return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::isEventStoreDatabase);
@@ -35,7 +36,7 @@ EventStorePage::EventStorePage(PlanSession &session)
       m_hostsPanel(new HostsPanel(session)),
       m_issueStrip(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))
 {
-    addCards();
+    addStoreKindCards();
     m_form->addGap();
     addQuorumRow();
     addHBaseRows();
@@ -45,7 +46,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_form->addWidget(m_issueStrip);
     m_connectionTestPanel =
         addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
-                            .isGroupedByServer = true,
+                            .groupsResultsByServer = true,
                             .nothingChangedMessage = tr("Nothing was changed.")});
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
 }
@@ -59,11 +60,11 @@ StepStatus EventStorePage::status() const
     return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
-bool EventStorePage::focusField(const QString &where)
+bool EventStorePage::focusField(const QString &settingPath)
 {
-    if (where.startsWith("hosts/"_L1))
-        return m_hostsPanel->focusHost(where.section(u'/', 1));
-    return m_form->focusField(where);
+    if (settingPath.startsWith("hosts/"_L1))
+        return m_hostsPanel->focusHost(settingPath.section(u'/', 1));
+    return m_form->focusField(settingPath);
 }
 
 QString EventStorePage::helpText() const
@@ -86,7 +87,7 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_databaseRow->setVisible(!isHBase);
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
-    // These settings have no visible form row, so show their validation issues below the table.
+    // These settings have no visible form row, so show their issues below the hosts table.
     QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         settingPaths.append(u"eventStore"_s);
@@ -105,7 +106,7 @@ void EventStorePage::keyPressEvent(QKeyEvent *event)
         PlanPage::keyPressEvent(event);
 }
 
-void EventStorePage::addCards()
+void EventStorePage::addStoreKindCards()
 {
     m_hbaseCard =
         new ChoiceCard(tr("&HBase"), tr("For large event volumes. Needs a running Hadoop cluster."),

@@ -22,7 +22,7 @@ public:
     explicit EventStorePage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusField(const QString &where) override;
+    bool focusField(const QString &settingPath) override;
     QString helpText() const override;
 
 protected:
@@ -30,7 +30,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void addCards();
+    void addStoreKindCards();
     void addQuorumRow();
     void addHBaseRows();
     void addDatabaseRow();

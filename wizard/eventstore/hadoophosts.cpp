@@ -65,7 +65,7 @@ QList<HostEntry> parseHostEntries(const QString &text)
         const bool startsWithIpAddress = isIpv4(words.value(0));
         QString address;
         QStringList names;
-        const auto addPendingHostNames = [&] {
+        const auto addCollectedHostNames = [&] {
             for (const QString &name : std::as_const(names)) {
                 if (!address.isEmpty() && !isLoopback(address))
                     hosts.append({name, address});
@@ -78,12 +78,13 @@ QList<HostEntry> parseHostEntries(const QString &text)
                 continue;
             }
             if (startsWithIpAddress)
-                addPendingHostNames();
+                addCollectedHostNames();
             address = word;
             if (!startsWithIpAddress)
-                addPendingHostNames();
+                addCollectedHostNames();
         }
-        addPendingHostNames(); // In a line such as "192.0.2.1 a b", "a" and "b" are still pending.
+        // Add the names at the end of the line, such as "a" and "b" in "192.0.2.1 a b".
+        addCollectedHostNames();
     }
     return hosts;
 }

@@ -79,12 +79,12 @@ void HostsModel::removeHosts(const QList<int> &rowNumbers)
 
 void HostsModel::reload()
 {
-    const QList<HadoopHost> hadoopServers =
+    const QList<HadoopHost> hostsWithServices =
         hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
     QList<HadoopHost> rows;
     for (const HostEntry &entry : m_session.plan().hosts) {
         QStringList serviceNames;
-        for (const HadoopHost &host : hadoopServers) {
+        for (const HadoopHost &host : hostsWithServices) {
             if (host.name == entry.name || host.name == entry.address)
                 serviceNames += host.serviceNames;
         }

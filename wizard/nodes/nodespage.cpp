@@ -101,9 +101,9 @@ StepStatus NodesPage::status() const
 
 bool NodesPage::focusField(const QString &planKey)
 {
-    if (!matchesAnyKeyPrefix(planKey, settingPathPrefixes()))
+    if (!matchesAnySettingPrefix(planKey, settingPathPrefixes()))
         return false;
-    if (matchesAnyKeyPrefix(planKey, kAdvancedTabSettingPaths)) {
+    if (matchesAnySettingPrefix(planKey, kAdvancedTabSettingPaths)) {
         m_tabs->setCurrentIndex(kAdvancedTabIndex);
         return PlanPage::focusField(planKey);
     }
@@ -258,7 +258,7 @@ void NodesPage::openRangePopover()
 void NodesPage::updateTabIcons()
 {
     const QList<Issue> advancedTabIssues =
-        session().issuesUnder(kAdvancedTabSettingPaths); // Errors come first.
+        session().issuesForSettings(kAdvancedTabSettingPaths); // Errors come first.
     const Severity advancedTabSeverity =
         advancedTabIssues.isEmpty() ? Severity::Hint : advancedTabIssues.first().severity;
     for (int tab = 0; tab < m_tabs->count(); ++tab) {
@@ -286,10 +286,10 @@ void NodesPage::showHostNameTestResults()
                        .fix = {.label = report.hint}});
     }
     m_issueStrip->setExtraIssues(issues);
-    const ConnectionCounts counts = m_connectionTests.counts(kHostLookupTestIds);
-    m_connectionTestButton->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
-    const QString state = progressText(counts, counts.targets - counts.running, counts.targets,
-                                       tr("Nothing was changed."));
+    const ConnectionTestCounts counts = m_connectionTests.counts(kHostLookupTestIds);
+    m_connectionTestButton->setIcon(icon(counts.runningCount > 0 ? u"running"_s : u"plug"_s));
+    const QString state = progressText(counts, counts.targetCount - counts.runningCount,
+                                       counts.targetCount, tr("Nothing was changed."));
     m_connectionTestButton->setToolTip(
         state.isEmpty() ? tr("Test whether this computer resolves the host names (Ctrl+T)")
                         : state);

@@ -276,7 +276,7 @@ void NodeTableModel::syncIssues()
     const bool hadIssues = !m_issueByCell.isEmpty();
     m_issueByCell.clear();
     // Issues are sorted with errors first, so the first issue of a cell is its most severe one.
-    for (const Issue &issue : m_session.issuesUnder({u"nodes"_s})) {
+    for (const Issue &issue : m_session.issuesForSettings({u"nodes"_s})) {
         const QModelIndex first = cellForKey(issue.where);
         if (!first.isValid())
             continue;
@@ -317,7 +317,7 @@ bool NodeTableModel::holdsGeneratedValue(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
     const bool isUpdatedAutomatically =
-        column == NodeColumn::Home ? m_session.isNew() : m_session.updatesDerivedValues();
+        column == NodeColumn::Home ? m_session.isNew() : m_session.isAutoDeriveEnabled();
     if (!isUpdatedAutomatically || !isNameOrPathColumn(column) || column == NodeColumn::Id)
         return false;
     NodePlan scratchNode = m_nodes[index.row()];

@@ -52,14 +52,14 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
 
 QList<Issue> PlanPage::pageIssues() const
 {
-    return m_session.issuesUnder(m_settingPathPrefixes);
+    return m_session.issuesForSettings(m_settingPathPrefixes);
 }
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
     QList<Issue> issues = m_session.missingValueIssues();
     issues.removeIf([this](const Issue &issue) {
-        return !matchesAnyKeyPrefix(issue.where, m_settingPathPrefixes);
+        return !matchesAnySettingPrefix(issue.where, m_settingPathPrefixes);
     });
     return issues;
 }
@@ -115,7 +115,7 @@ Dialogs &PlanPage::dialogs() const
 void PlanPage::testConnections()
 {
     if (m_connectionPanel != nullptr && m_connectionPanel->isVisibleTo(this))
-        m_connectionPanel->start();
+        m_connectionPanel->startTests();
 }
 
 void PlanPage::focusConnectionTest()
@@ -134,7 +134,7 @@ Form *PlanPage::addForm(QVBoxLayout *layout)
     return m_form;
 }
 
-ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelSetup &setup)
+ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelOptions &setup)
 {
     m_connectionPanel = new ConnectionPanel(m_session, setup);
     connect(m_connectionPanel, &ConnectionPanel::passwordRequired, this, &PlanPage::focusField);

@@ -20,7 +20,7 @@ namespace das {
 class ConnectionPanel;
 class IssueStrip;
 class Form;
-struct ConnectionPanelSetup;
+struct ConnectionPanelOptions;
 
 /// A page of the wizard. A page shows part of the session's plan and changes it through
 /// PlanSession::update(). Validation rules belong to the model, not to the page.
@@ -150,7 +150,7 @@ protected:
     /// all remaining space, and focusField() looks for fields in it.
     Form *addForm(QVBoxLayout *layout = nullptr);
     /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
-    ConnectionPanel *addConnectionPanel(const ConnectionPanelSetup &setup);
+    ConnectionPanel *addConnectionPanel(const ConnectionPanelOptions &setup);
     /// Creates a widget that lists the validation issues of some settings. For example, the prefix
     /// "nodes" selects the issues of "nodes/1/port". Clicking an issue focuses the affected field.
     /// The caller must add the widget to a layout.

@@ -21,8 +21,8 @@ HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m
                                            m_scanWatcher.result().jars);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
-    connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleScanIfPlanChanged);
-    scheduleScanIfPlanChanged();
+    connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleFolderScanIfNeeded);
+    scheduleFolderScanIfNeeded();
 }
 
 JarSearchPaths HomeWatch::pathsToScan() const
@@ -40,7 +40,7 @@ JarSearchPaths HomeWatch::pathsToScan() const
     return searchPaths;
 }
 
-void HomeWatch::scheduleScanIfPlanChanged()
+void HomeWatch::scheduleFolderScanIfNeeded()
 {
     if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_lastScannedProductId)
         m_scanDelayTimer.start();
@@ -50,9 +50,9 @@ void HomeWatch::startScan()
 {
     const QString downloadsFolder =
         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
-    if (m_downloadsWatcher == nullptr && QFileInfo(downloadsFolder).isDir()) {
-        m_downloadsWatcher = new QFileSystemWatcher({downloadsFolder}, this);
-        connect(m_downloadsWatcher, &QFileSystemWatcher::directoryChanged, &m_scanDelayTimer,
+    if (m_downloadsFolderWatcher == nullptr && QFileInfo(downloadsFolder).isDir()) {
+        m_downloadsFolderWatcher = new QFileSystemWatcher({downloadsFolder}, this);
+        connect(m_downloadsFolderWatcher, &QFileSystemWatcher::directoryChanged, &m_scanDelayTimer,
                 qOverload<>(&QTimer::start));
     }
     m_lastScannedPaths = pathsToScan();

@@ -26,7 +26,7 @@ public:
 
 private:
     JarSearchPaths pathsToScan() const;
-    void scheduleScanIfPlanChanged();
+    void scheduleFolderScanIfNeeded();
     void startScan();
 
     PlanSession &m_session;
@@ -39,7 +39,7 @@ private:
     QFutureWatcher<PackSurveys> m_scanWatcher;
     /// Watches the Downloads folder for new jars. The watcher is not created until the first scan,
     /// so that the window opens sooner.
-    QFileSystemWatcher *m_downloadsWatcher = nullptr;
+    QFileSystemWatcher *m_downloadsFolderWatcher = nullptr;
 };
 
 } // namespace das

@@ -63,14 +63,14 @@ void JarButton::onDownloadsFinished()
     QStringList downloadPageUrls;
     for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
         const Result<QString> path = m_downloadWatcher.resultAt(i);
-        const JarSource manualDownloadSource = jarForManualDownload(m_jarsBeingDownloaded[i]);
+        const JarSource manualDownloadJar = jarForManualDownload(m_jarsBeingDownloaded[i]);
         if (path) {
             paths.append(*path);
-        } else if (!downloadPageUrls.contains(manualDownloadSource.page)) {
-            failureMessages.append(Error{path.error().message, manualDownloadSource.name}.text() +
-                                   u'\n' + manualDownloadSource.page);
-            downloadPageUrls.append(manualDownloadSource.page);
-            m_manualDownloadFileNames.append(manualDownloadSource.name);
+        } else if (!downloadPageUrls.contains(manualDownloadJar.page)) {
+            failureMessages.append(Error{path.error().message, manualDownloadJar.name}.text() +
+                                   u'\n' + manualDownloadJar.page);
+            downloadPageUrls.append(manualDownloadJar.page);
+            m_manualDownloadFileNames.append(manualDownloadJar.name);
         }
     }
     addJarsToPlan(paths);

@@ -12,8 +12,8 @@ class PlanSession;
 
 /// A button that downloads missing jars, such as a JDBC driver. It is hidden if none is missing.
 ///
-/// If Maven cannot download a jar, the button offers to open the vendor's download page, and adds
-/// the jar to the plan when it appears in the Downloads folder.
+/// If the download from the Maven repository fails, the button offers to open the vendor's download
+/// page, and adds the jar to the plan when it appears in the Downloads folder.
 class JarButton : public QPushButton {
     Q_OBJECT
 

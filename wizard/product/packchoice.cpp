@@ -27,7 +27,7 @@ namespace das {
 
 namespace {
 
-const QString kPackUndoMergeKey = u"source"_s;
+const QString kPackPathUndoMergeKey = u"source"_s;
 
 } // namespace
 
@@ -45,10 +45,10 @@ PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_s
     m_typingDelayTimer.setSingleShot(true);
     m_typingDelayTimer.setInterval(300ms);
     connect(&m_typingDelayTimer, &QTimer::timeout, this, &PackChoice::inspectIfPathChanged);
-    m_readingMessageTimer.setSingleShot(true);
-    m_readingMessageTimer.setInterval(400ms);
-    connect(&m_readingMessageTimer, &QTimer::timeout, this,
-            [this] { m_packView->showReadingMessage(m_inspectedPath); });
+    m_busyMessageDelayTimer.setSingleShot(true);
+    m_busyMessageDelayTimer.setInterval(400ms);
+    connect(&m_busyMessageDelayTimer, &QTimer::timeout, this,
+            [this] { m_packView->showReadingPackMessage(m_inspectedPath); });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_isOpeningPlan = true; });
     const auto onPlanChanged = [this] {
         if (!m_typingDelayTimer.isActive())
@@ -106,16 +106,16 @@ QLayout *PackChoice::createPackPathRow()
     // Disable drops, because the line edit would insert a dropped file's URL as text. The parent
     // widget then receives the drop and uses the file as the product pack.
     m_pathEdit->setAcceptDrops(false);
-    m_statusIcon = m_pathEdit->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
-    m_statusIcon->setVisible(false);
+    m_statusIconAction = m_pathEdit->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
+    m_statusIconAction->setVisible(false);
     m_pathEdit->setPlaceholderText(tr("The zip or folder from WSO2"));
     m_pathEdit->setMinimumWidth(Grid(this).chars(24));
     connect(m_pathEdit, &QLineEdit::textChanged, this, &PackChoice::onPathTyped);
     connect(m_pathEdit, &QLineEdit::editingFinished, this, [this] {
         if (m_typingDelayTimer.isActive())
             inspectIfPathChanged();
-        // Replace a leading "~" with the home directory, because "~" would mean a different folder
-        // if another user opened the plan.
+        // Store the full path instead of "~/...", so that the plan still refers to the same pack
+        // when another user opens it.
         if (plan().source.startsWith(u'~'))
             setPackPath(m_session.resolvePath(plan().source));
     });
@@ -126,9 +126,9 @@ QLayout *PackChoice::createPackPathRow()
     pathLayout->addWidget(m_pathEdit, 1);
     auto *buttons = newLayout<QHBoxLayout>();
     const auto addButton = [&](const QString &text, const QString &name,
-                               void (PackChoice::*slot)()) {
+                               void (PackChoice::*onClicked)()) {
         QPushButton *button = newButton(text, name);
-        connect(button, &QPushButton::clicked, this, slot);
+        connect(button, &QPushButton::clicked, this, onClicked);
         buttons->addWidget(button);
         return button;
     };
@@ -145,13 +145,13 @@ QLayout *PackChoice::createPackPathRow()
 void PackChoice::chooseFile()
 {
     m_page.dialogs().openFile(tr("Choose the product pack"), tr("Zip files (*.zip);;All files (*)"),
-                              u"packs"_s, [this](const QString &path) { choose(path); });
+                              u"packs"_s, [this](const QString &path) { choosePack(path); });
 }
 
 void PackChoice::chooseFolder()
 {
     m_page.dialogs().chooseFolder(tr("Choose the folder of the product pack"), u"packs"_s,
-                                  [this](const QString &path) { choose(path); });
+                                  [this](const QString &path) { choosePack(path); });
 }
 
 void PackChoice::useSamplePack()
@@ -161,12 +161,12 @@ void PackChoice::useSamplePack()
                                : QFileInfo(m_session.filePath()).absolutePath();
     const Result<QString> path = writeSamplePack(folder);
     if (path)
-        choose(*path);
+        choosePack(*path);
     else
         m_page.dialogs().showError(tr("Cannot create the sample pack"), path.error());
 }
 
-void PackChoice::choose(const QString &path)
+void PackChoice::choosePack(const QString &path)
 {
     m_session.endUndoMerging();
     m_inspectedPath.clear(); // Force a new inspection, even if the path is unchanged.
@@ -186,7 +186,7 @@ void PackChoice::setPackPath(const QString &path)
 {
     m_session.update(
         tr("choice of the product pack"), [&](ClusterPlan &plan) { plan.source = path; },
-        kPackUndoMergeKey);
+        kPackPathUndoMergeKey);
 }
 
 void PackChoice::inspectIfPathChanged()
@@ -197,20 +197,20 @@ void PackChoice::inspectIfPathChanged()
         return;
     m_inspectedPath = path;
     m_shouldUseDetectedProduct = !m_isOpeningPlan;
-    inspect();
+    startPackInspection();
 }
 
-void PackChoice::inspect()
+void PackChoice::startPackInspection()
 {
     m_inspection.reset();
     m_session.setProductPackSurvey(std::nullopt);
     m_displayedPathAndProduct.clear();
     m_inspectionWatcher.setFuture({}); // Discard the result of an inspection that is still running.
     if (m_inspectedPath.isEmpty()) {
-        m_readingMessageTimer.stop();
+        m_busyMessageDelayTimer.stop();
         showInspectionState();
     } else {
-        m_readingMessageTimer.start();
+        m_busyMessageDelayTimer.start();
         m_inspectionWatcher.setFuture(QtConcurrent::run(
             inspectPack, m_inspectedPath, m_shouldUseDetectedProduct ? QString() : plan().product));
     }
@@ -219,7 +219,7 @@ void PackChoice::inspect()
 
 void PackChoice::onInspectionFinished(const PackInspection &inspection)
 {
-    m_readingMessageTimer.stop();
+    m_busyMessageDelayTimer.stop();
     m_inspection = inspection;
     if (m_shouldUseDetectedProduct && inspection.profile != nullptr) {
         setPlanProduct(inspection.profile->id);
@@ -235,24 +235,25 @@ void PackChoice::setPlanProduct(const QString &id)
 {
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
-        kPackUndoMergeKey);
+        kPackPathUndoMergeKey);
     if (!m_inspection->candidateProductIds.isEmpty()) {
         m_shouldUseDetectedProduct = false;
-        inspect();
+        startPackInspection();
     }
 }
 
 void PackChoice::showInspectionState()
 {
-    m_statusIcon->setVisible(m_inspection.has_value());
+    m_statusIconAction->setVisible(m_inspection.has_value());
     if (m_inspection) {
         const bool isRecognised = m_inspection->profile != nullptr;
-        const bool isPackMissing = !m_inspection->survey;
-        m_statusIcon->setIcon(icon(isRecognised    ? u"ok"_s
-                                   : isPackMissing ? u"warning"_s
-                                                   : u"error"_s));
-        m_statusIcon->setText(isRecognised ? tr("Detected pack") : m_inspection->problem.message);
-        m_pathEdit->setAccessibleDescription(m_statusIcon->text());
+        const bool isPathNonexistent = !m_inspection->survey;
+        m_statusIconAction->setIcon(icon(isRecognised        ? u"ok"_s
+                                         : isPathNonexistent ? u"warning"_s
+                                                             : u"error"_s));
+        m_statusIconAction->setText(isRecognised ? tr("Detected pack")
+                                                 : m_inspection->problem.message);
+        m_pathEdit->setAccessibleDescription(m_statusIconAction->text());
     }
     updatePackView();
     m_sampleButton->setVisible(m_inspection ? !m_inspection->survey : m_inspectedPath.isEmpty());
@@ -260,7 +261,7 @@ void PackChoice::showInspectionState()
 
 QList<Issue> PackChoice::packIssues() const
 {
-    QList<Issue> packIssues = m_session.issuesUnder({u"source"_s});
+    QList<Issue> packIssues = m_session.issuesForSettings({u"source"_s});
     // Remove the version mismatch issue ("pack.product"), because PackView already shows it in a
     // separate panel.
     packIssues.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });

@@ -29,7 +29,7 @@ public:
 
     void load(const ClusterPlan &plan);
     /// Selects and inspects the pack at `path`, which comes from a file dialog or from a drop.
-    void choose(const QString &path);
+    void choosePack(const QString &path);
     StepStatus status() const;
     /// Returns why the user cannot continue with the chosen product pack, or an empty string if the
     /// user can continue.
@@ -47,7 +47,7 @@ private:
     void onPathTyped(const QString &text);
     /// Inspects the plan's pack if its path differs from the path of the latest inspection.
     void inspectIfPathChanged();
-    void inspect();
+    void startPackInspection();
     void onInspectionFinished(const PackInspection &inspection);
     void setPlanProduct(const QString &id);
     void showInspectionState();
@@ -59,12 +59,12 @@ private:
     PlanSession &m_session;
     QLineEdit *m_pathEdit = nullptr;
     /// The icon in the path field that shows whether the product pack is recognised.
-    QAction *m_statusIcon = nullptr;
+    QAction *m_statusIconAction = nullptr;
     QPushButton *m_sampleButton = nullptr;
     PackView *m_packView = nullptr;
     QTimer m_typingDelayTimer; ///< Delays the inspection until the user pauses typing.
     /// Delays the "Reading" message, so that it does not flash up when the pack is read quickly.
-    QTimer m_readingMessageTimer;
+    QTimer m_busyMessageDelayTimer;
     QString m_inspectedPath; ///< The resolved path of the running or latest inspection.
     /// The result of inspecting the chosen product pack; empty while the inspection is running.
     std::optional<PackInspection> m_inspection;
@@ -76,7 +76,8 @@ private:
     /// Whether the plan switches to the product version that is detected in the pack. This is true
     /// if the user has just chosen the pack, and false if the pack came with an opened plan.
     bool m_shouldUseDetectedProduct = false;
-    bool m_isOpeningPlan = true; ///< True while a plan is being opened.
+    /// True while the pack path comes from a plan that is being opened, not from the user's input.
+    bool m_isOpeningPlan = true;
 };
 
 } // namespace das

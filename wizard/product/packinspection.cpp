@@ -41,15 +41,15 @@ PackInspection unrecognisedPackResult(const QString &path, const RecognisedPack 
             {.id = {},
              .message = Text::tr("%1 is not supported").arg(pack.versionLine),
              .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.unsupportedReason)});
-    PackInspection ambiguousResult =
+    PackInspection ambiguousVersionResult =
         unusablePackResult(path, pack.errorMessage, Text::tr("Unknown pack version"),
                            Text::tr("Choose the version of the pack"),
                            {.id = {},
                             .severity = Severity::Warning,
                             .message = Text::tr("Which version is this pack?"),
                             .detail = Text::tr("Its files match several versions.")});
-    ambiguousResult.candidateProductIds = pack.candidateProductIds;
-    return ambiguousResult;
+    ambiguousVersionResult.candidateProductIds = pack.candidateProductIds;
+    return ambiguousVersionResult;
 }
 
 } // namespace
@@ -78,7 +78,7 @@ PackInspection inspectPack(const QString &path, const QString &assumedProductId)
     return {recognisedPack->profile, survey};
 }
 
-QString productName(const ProductProfile &profile)
+QString productNameWithoutVersion(const ProductProfile &profile)
 {
     return profile.versionLine.section(u" v"_s, 0, 0);
 }

@@ -15,11 +15,11 @@ namespace das {
 struct PackInspection {
     /// The profile of the product version found in the pack, or nullptr if it is not recognised.
     const ProductProfile *profile = nullptr;
-    /// Information about the pack's files, used to validate the plan. For an unusable pack, it
-    /// holds the error instead. It is std::nullopt if the path does not exist.
+    /// Information about the pack's files, used to validate the plan. It is std::nullopt if the
+    /// path does not exist. If the pack is unusable, PackSurvey::problem gives the reason.
     std::optional<PackSurvey> survey = {};
 
-    // The following members are set only if the pack is not recognised.
+    // All members from here on explain why the pack is not recognised. They are empty otherwise.
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};
@@ -34,7 +34,7 @@ struct PackInspection {
 PackInspection inspectPack(const QString &path, const QString &assumedProductId);
 
 /// Returns the product name without the version, such as "WSO2 Data Analytics Server".
-QString productName(const ProductProfile &profile);
+QString productNameWithoutVersion(const ProductProfile &profile);
 /// Returns the product's version number, such as "3.0.0".
 QString productVersion(const ProductProfile &profile);
 

@@ -20,7 +20,7 @@ PackView::PackView(QWidget *parent) : QWidget(parent)
     clear();
 }
 
-void PackView::showReadingMessage(const QString &path)
+void PackView::showReadingPackMessage(const QString &path)
 {
     clear();
     addLabelWithIcon(u"running"_s, tr("Reading %1").arg(QFileInfo(path).fileName()));
@@ -37,7 +37,8 @@ void PackView::showInspection(const PackInspection &inspection, const QString &p
     } else {
         if (planProductId != profile->id)
             addVersionMismatchPanel(*profile, planProductId);
-        addLabelWithIcon(u"ok"_s, productName(*profile) + u' ' + productVersion(*profile))
+        addLabelWithIcon(u"ok"_s,
+                         productNameWithoutVersion(*profile) + u' ' + productVersion(*profile))
             ->setObjectName(u"recognisedTitle"_s);
         for (const Issue &packIssue : packIssues)
             m_layout->addWidget(new IssuePanel(packIssue));

@@ -18,7 +18,7 @@ public:
 
     /// Empties the view, for example because no pack is chosen.
     void clear();
-    void showReadingMessage(const QString &path);
+    void showReadingPackMessage(const QString &path);
     /// Shows the product version that was detected in the pack and the pack's issues, or why the
     /// pack is unusable. Adds a warning if the plan is for a different product version.
     void showInspection(const PackInspection &inspection, const QString &planProductId,

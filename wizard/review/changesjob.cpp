@@ -79,7 +79,7 @@ ClusterWork workOf(const PlanSession &session)
 {
     ClusterWork work{session.plan(), session.secrets(), session.resolvePath(session.plan().source),
                      session.profile(), session.filePath()};
-    work.draftId = session.draftId();
+    work.draftId = session.openPlanId();
     for (DatabaseConnection &connection : work.plan.connections)
         connection.driverJar = session.resolvePath(connection.driverJar);
     for (QString &jar : work.plan.deploymentSync.clientJars)

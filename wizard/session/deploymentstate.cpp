@@ -11,13 +11,13 @@ namespace {
 const QString kSshUserKey = u"rollout/user"_s;
 const QString kFileOwnerKey = u"rollout/owner"_s;
 
-QStringList sortedHomeLocations(const ClusterPlan &plan)
+QStringList sortedHostHomePairs(const ClusterPlan &plan)
 {
-    QStringList homeLocations;
+    QStringList hostHomePairs;
     for (const NodePlan &node : plan.nodes)
-        homeLocations.append(node.ip + u':' + node.home);
-    homeLocations.sort();
-    return homeLocations;
+        hostHomePairs.append(node.ip + u':' + node.home);
+    hostHomePairs.sort();
+    return hostHomePairs;
 }
 
 } // namespace
@@ -36,8 +36,8 @@ DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_se
 
 bool DeploymentState::isRunning() const
 {
-    return !m_runningNodeLocations.isEmpty() &&
-           m_runningNodeLocations == sortedHomeLocations(m_session.plan());
+    return !m_runningHostHomePairs.isEmpty() &&
+           m_runningHostHomePairs == sortedHostHomePairs(m_session.plan());
 }
 
 RolloutAccess DeploymentState::access() const
@@ -48,7 +48,7 @@ RolloutAccess DeploymentState::access() const
             .sudoPassword = m_sudoPassword};
 }
 
-void DeploymentState::remember(const RolloutAccess &access)
+void DeploymentState::saveAccess(const RolloutAccess &access)
 {
     QSettings settings;
     settings.setValue(kSshUserKey, access.user);
@@ -58,9 +58,10 @@ void DeploymentState::remember(const RolloutAccess &access)
 
 void DeploymentState::reload()
 {
-    const QList<RolloutRecord> records = rolloutRecords(m_session.plan());
-    const bool isRunning = !records.isEmpty() && records.first().isRunning;
-    m_runningNodeLocations = isRunning ? sortedHomeLocations(records.first().plan) : QStringList();
+    const QList<RolloutRecord> pastDeployments = rolloutRecords(m_session.plan());
+    const bool isRunning = !pastDeployments.isEmpty() && pastDeployments.first().isRunning;
+    m_runningHostHomePairs =
+        isRunning ? sortedHostHomePairs(pastDeployments.first().plan) : QStringList();
     emit changed();
 }
 

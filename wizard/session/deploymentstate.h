@@ -19,10 +19,10 @@ public:
     /// Returns whether the saved record of the last deployment shows a running cluster. Returns
     /// false if a node's address or installation folder has changed since. No node is contacted.
     bool isRunning() const;
-    /// Returns the SSH user, file owner and sudo password that were last passed to remember().
+    /// Returns the SSH user, file owner and sudo password to use for the next deployment.
     RolloutAccess access() const;
-    /// Saves the SSH user and file owner in the settings. The sudo password stays in memory only.
-    void remember(const RolloutAccess &access);
+    /// Saves the SSH user and file owner in QSettings. The sudo password stays in memory only.
+    void saveAccess(const RolloutAccess &access);
     /// Reads the saved results of the plan's earlier deployments again, and emits changed().
     void reload();
 
@@ -33,8 +33,9 @@ private:
     explicit DeploymentState(PlanSession &session);
 
     PlanSession &m_session;
-    /// One sorted entry for each running node, such as "192.0.2.1:/opt/wso2das-3.0.0".
-    QStringList m_runningNodeLocations;
+    /// The address and installation folder of each running node, such as
+    /// "192.0.2.1:/opt/wso2das-3.0.0". The list is sorted.
+    QStringList m_runningHostHomePairs;
     QString m_sudoPassword;
 };
 

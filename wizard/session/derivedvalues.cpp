@@ -95,8 +95,8 @@ void forEachDerivedClusterSetting(const auto &visit)
 void forEachDerivedNodeSetting(const auto &visit)
 {
     visit(&NodePlan::hostName, [](const ClusterPlan & /*plan*/, const NodePlan &node) {
-        const bool ipFieldHoldsHostName = isHostName(node.ip) && !isIpv4(node.ip);
-        return ipFieldHoldsHostName ? node.ip : QString(node.id).replace(u'_', u'-');
+        const bool isAddressHostName = isHostName(node.ip) && !isIpv4(node.ip);
+        return isAddressHostName ? node.ip : QString(node.id).replace(u'_', u'-');
     });
     visit(&NodePlan::managementHostName,
           [](const ClusterPlan & /*plan*/, const NodePlan &node) { return node.hostName; });
@@ -111,9 +111,9 @@ void fillDerivedValues(ClusterPlan &plan)
 {
     for (NodePlan &node : plan.nodes)
         fillDerivedValues(plan, node);
-    forEachDerivedClusterSetting([&plan](auto accessSetting, auto computeDefault) {
-        if (accessSetting(plan) == std::remove_cvref_t<decltype(accessSetting(plan))>())
-            accessSetting(plan) = computeDefault(plan);
+    forEachDerivedClusterSetting([&plan](auto settingAccessor, auto computeDefault) {
+        if (settingAccessor(plan) == std::remove_cvref_t<decltype(settingAccessor(plan))>())
+            settingAccessor(plan) = computeDefault(plan);
     });
 }
 
@@ -127,18 +127,17 @@ void fillDerivedValues(const ClusterPlan &plan, NodePlan &node)
 
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths)
 {
-    const bool exceedsTwoNodePattern = before.pattern == Pattern::MinimumHa &&
-                                       after.pattern == before.pattern &&
-                                       before.nodes.size() <= 2 && after.nodes.size() > 2;
-    if (const ProductProfile *profile =
-            exceedsTwoNodePattern ? profileById(after.product) : nullptr;
+    const bool hasOutgrownMinimumHa = before.pattern == Pattern::MinimumHa &&
+                                      after.pattern == before.pattern && before.nodes.size() <= 2 &&
+                                      after.nodes.size() > 2;
+    if (const ProductProfile *profile = hasOutgrownMinimumHa ? profileById(after.product) : nullptr;
         profile != nullptr && profile->patterns.contains(Pattern::Custom))
         after.pattern = Pattern::Custom;
-    forEachDerivedClusterSetting([&](auto accessSetting, auto computeDefault) {
-        const auto &oldValue = accessSetting(before);
-        if (accessSetting(std::as_const(after)) == oldValue && computeDefault(before) == oldValue &&
-            computeDefault(after) != oldValue)
-            accessSetting(after) = computeDefault(after);
+    forEachDerivedClusterSetting([&](auto settingAccessor, auto computeDefault) {
+        const auto &oldValue = settingAccessor(before);
+        if (settingAccessor(std::as_const(after)) == oldValue &&
+            computeDefault(before) == oldValue && computeDefault(after) != oldValue)
+            settingAccessor(after) = computeDefault(after);
     });
     const bool isNodeCountUnchanged = before.nodes.size() == after.nodes.size();
     for (qsizetype i = 0; i < std::min(before.nodes.size(), after.nodes.size()); ++i) {
@@ -147,8 +146,8 @@ void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool may
         if (node.id != oldNode.id && !isNodeCountUnchanged)
             continue; // A node was added or removed, so index i now refers to a different node.
         forEachDerivedNodeSetting([&](auto member, auto computeDefault) {
-            const bool mayUpdateSetting = mayChangeHomePaths || member != &NodePlan::home;
-            if (mayUpdateSetting && node.*member == oldNode.*member &&
+            const bool mayUpdateMember = mayChangeHomePaths || member != &NodePlan::home;
+            if (mayUpdateMember && node.*member == oldNode.*member &&
                 oldNode.*member == computeDefault(before, oldNode))
                 node.*member = computeDefault(after, node);
         });

@@ -19,11 +19,12 @@ void fillDerivedValues(ClusterPlan &plan);
 /// Fills in the empty host names and installation folder of a node that is not yet in the plan.
 void fillDerivedValues(const ClusterPlan &plan, NodePlan &node);
 /// Recomputes the default values in `after`, which is an edited copy of `before`. Values that the
-/// user entered are kept. Pass false for `mayChangeHomePaths` to keep the paths of the installation
-/// folders too, because the folders may already exist.
+/// user entered are kept. If `mayChangeHomePaths` is false, installation folders keep their paths
+/// even if those are defaults, because the folders may already exist.
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths);
 
-/// Returns the settings in which no jar is chosen yet, such as "connections/main/driverJar".
+/// Returns the setting paths of the jar fields that are empty, such as
+/// "connections/main/driverJar".
 QStringList emptyJarSettingKeys(const ClusterPlan &plan);
 
 } // namespace das

@@ -29,7 +29,7 @@ std::optional<RecoveredPlan> readRecoveryFile(const QString &path)
     return RecoveredPlan{.plan = *plan,
                          .filePath = object[u"file"_s].toString(),
                          .recoveryFilePath = path,
-                         .updatesDerivedValues = object[u"follows"_s].toBool()};
+                         .isAutoDeriveEnabled = object[u"follows"_s].toBool()};
 }
 
 } // namespace
@@ -40,12 +40,12 @@ PlanRecovery::PlanRecovery(PlanSession &session, const QString &folder, QObject 
       m_recoveryFolder(folder.isEmpty()
                            ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
                            : folder),
-      m_lock(recoveryFilePath() + u".lock"_s)
+      m_recoveryFileLock(recoveryFilePath() + u".lock"_s)
 {
-    m_lock.setStaleLockTime(0);
+    m_recoveryFileLock.setStaleLockTime(0);
     m_autosaveTimer.setSingleShot(true);
     m_autosaveTimer.setInterval(1s);
-    connect(&m_autosaveTimer, &QTimer::timeout, this, &PlanRecovery::flush);
+    connect(&m_autosaveTimer, &QTimer::timeout, this, &PlanRecovery::autosaveNow);
     connect(&session, &PlanSession::planChanged, this, &PlanRecovery::scheduleAutosave);
     connect(&session, &PlanSession::fileStateChanged, this, &PlanRecovery::scheduleAutosave);
 }
@@ -78,7 +78,7 @@ void PlanRecovery::discard(const RecoveredPlan &recoveredPlan)
     QFile::remove(recoveredPlan.recoveryFilePath);
 }
 
-void PlanRecovery::flush()
+void PlanRecovery::autosaveNow()
 {
     m_autosaveTimer.stop();
     if (!m_session.isModified()) {
@@ -88,11 +88,11 @@ void PlanRecovery::flush()
     const QJsonObject object{
         {u"file"_s, m_session.filePath()},
         {u"plan"_s, QString::fromUtf8(planToJson(m_session.plan()))},
-        {u"follows"_s, m_session.updatesDerivedValues()},
+        {u"follows"_s, m_session.isAutoDeriveEnabled()},
     };
-    if (!m_lock.isLocked()) {
+    if (!m_recoveryFileLock.isLocked()) {
         QDir().mkpath(m_recoveryFolder);
-        m_lock.tryLock(0);
+        m_recoveryFileLock.tryLock(0);
     }
     // A failed autosave is only logged, so that it does not interrupt the user.
     const Result<> writeResult = writeFile(
@@ -104,7 +104,7 @@ void PlanRecovery::flush()
 void PlanRecovery::scheduleAutosave()
 {
     if (!m_session.isModified())
-        flush();
+        autosaveNow();
     else if (!m_autosaveTimer.isActive())
         m_autosaveTimer.start();
 }

@@ -16,10 +16,11 @@ class PlanSession;
 /// An unsaved plan that was read from an autosave file after a crash.
 struct RecoveredPlan {
     ClusterPlan plan;
-    QString filePath;         ///< The path of the plan file. Empty if the plan was never saved.
-    QString recoveryFilePath; ///< The path of the recovery file.
+    QString filePath; ///< The path of the plan file. Empty if the plan was never saved.
+    /// The autosave file from which the plan was read.
+    QString recoveryFilePath;
     /// Whether computed defaults, such as node host names, are updated when the plan is edited.
-    bool updatesDerivedValues = false;
+    bool isAutoDeriveEnabled = false;
 };
 
 /// Autosaves a plan with unsaved changes to a recovery file, at most one second after an edit.
@@ -40,7 +41,7 @@ public:
     static void discard(const RecoveredPlan &recoveredPlan);
     /// Writes the recovery file now, or deletes it if the plan is unmodified. A failure is only
     /// logged.
-    void flush();
+    void autosaveNow();
 
 private:
     void scheduleAutosave();
@@ -50,7 +51,7 @@ private:
     QString m_recoveryFolder;
     /// Locks the recovery file, so that another instance of the program does not mistake the file
     /// for the remains of a crash.
-    QLockFile m_lock;
+    QLockFile m_recoveryFileLock;
     QTimer m_autosaveTimer;
 };
 

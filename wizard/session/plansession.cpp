@@ -24,10 +24,10 @@ namespace das {
 
 namespace {
 
-/// Returns whether a setting path starts with the segments of `prefix`. For example,
-/// "cluster/domain" matches "cluster". The function avoids allocations, because it runs for every
-/// issue after each keystroke.
-bool matchesKeyPrefix(QStringView settingPath, QStringView prefix)
+/// Returns whether `settingPath` equals `prefix` or is below it, as "cluster/domain" is below
+/// "cluster". The function avoids allocations, because it runs for every issue after each
+/// keystroke.
+bool matchesSettingPrefix(QStringView settingPath, QStringView prefix)
 {
     const QStringTokenizer keys(settingPath, u'/');
     auto key = keys.begin();
@@ -39,9 +39,9 @@ bool matchesKeyPrefix(QStringView settingPath, QStringView prefix)
     return true;
 }
 
-/// Returns `secrets` with its keys updated after a different database connection has become the
-/// first one. The first connection's password is always stored under kDatabasePasswordName, whereas
-/// the other passwords are stored under keys that contain the connection's name.
+/// Returns `secrets` with the database passwords renamed to match the order of the connections in
+/// `after`. The first connection's password is always called kDatabasePasswordName, so the names
+/// change when another connection becomes the first.
 Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
                                    const ClusterPlan &after)
 {
@@ -69,7 +69,7 @@ public:
           m_session(session),
           m_planBeforeChange(session.plan()),
           m_planAfterChange(std::move(after)),
-          m_mergeKey(std::move(mergeKey)),
+          m_undoMergeKey(std::move(mergeKey)),
           m_undoMergeGroupId(undoMergeGroupId)
     {
     }
@@ -81,7 +81,7 @@ public:
     bool mergeWith(const QUndoCommand *other) override
     {
         const auto *next = static_cast<const PlanCommand *>(other);
-        if (m_mergeKey.isEmpty() || next->m_mergeKey != m_mergeKey ||
+        if (m_undoMergeKey.isEmpty() || next->m_undoMergeKey != m_undoMergeKey ||
             next->m_undoMergeGroupId != m_undoMergeGroupId)
             return false;
         m_planAfterChange = next->m_planAfterChange;
@@ -93,7 +93,7 @@ private:
     PlanSession &m_session;
     ClusterPlan m_planBeforeChange;
     ClusterPlan m_planAfterChange;
-    QString m_mergeKey;
+    QString m_undoMergeKey;
     int m_undoMergeGroupId;
 };
 
@@ -102,20 +102,20 @@ PlanSession::PlanSession(QObject *parent) : QObject(parent)
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
 }
 
-void PlanSession::update(const QString &text, const Change &change, const QString &mergeKey)
+void PlanSession::update(const QString &undoText, const PlanEdit &change, const QString &mergeKey)
 {
     ClusterPlan changed = m_plan;
     change(changed);
     if (changed == m_plan)
         return;
-    if (m_updatesDerivedValues)
+    if (m_isAutoDeriveEnabled)
         updateDerivedValues(m_plan, changed, isNew());
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     for (const QString &key : emptyJarSettingKeys(changed)) {
         if (!previouslyEmptyJarKeys.contains(key))
             m_clearedJarKeys.insert(key);
     }
-    m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_undoMergeGroupId));
+    m_undoStack.push(new PlanCommand(*this, undoText, changed, mergeKey, m_undoMergeGroupId));
 }
 
 void PlanSession::endUndoMerging()
@@ -144,9 +144,9 @@ const QList<Issue> &PlanSession::missingValueIssues() const
     return m_missingValueIssues;
 }
 
-void PlanSession::revealMissingValues()
+void PlanSession::revealMissingValueIssues()
 {
-    if (std::exchange(m_reportsEmptyFields, true) || m_areAllStepsVisited)
+    if (std::exchange(m_areMissingValuesReported, true) || m_areAllStepsVisited)
         return;
     m_isIssueCacheValid = false;
     emit issuesChanged();
@@ -160,11 +160,11 @@ void PlanSession::resumeValidation()
     emit issuesChanged();
 }
 
-QList<Issue> PlanSession::issuesUnder(const QStringList &prefixes) const
+QList<Issue> PlanSession::issuesForSettings(const QStringList &settingPrefixes) const
 {
     QList<Issue> found;
     for (const Issue &issue : issues()) {
-        if (matchesAnyKeyPrefix(issue.where, prefixes))
+        if (matchesAnySettingPrefix(issue.where, settingPrefixes))
             found.append(issue);
     }
     return found;
@@ -185,13 +185,13 @@ const ProductProfile *PlanSession::profile() const
 
 void PlanSession::setProductPackSurvey(const std::optional<PackSurvey> &survey)
 {
-    setPacks({survey, m_packSurveys.homes, m_packSurveys.jars});
+    setPackSurveys({survey, m_packSurveys.homes, m_packSurveys.jars});
 }
 
 void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
                                        const JarInventory &jars)
 {
-    setPacks({m_packSurveys.source, surveysByHomePath, jars});
+    setPackSurveys({m_packSurveys.source, surveysByHomePath, jars});
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)
@@ -235,22 +235,22 @@ QString PlanSession::resolvePath(const QString &path) const
     return QDir::cleanPath(QFileInfo(m_filePath).dir().absoluteFilePath(path));
 }
 
-void PlanSession::start(const ClusterPlan &plan, bool modified, const QString &filePath)
+void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const QString &filePath)
 {
     m_undoStack.clear();
-    if (modified)
+    if (hasUnsavedChanges)
         m_undoStack.resetClean();
     m_filePath = filePath;
-    m_draftId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    m_openPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
     m_savedAt = {};
     m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
     m_clearedJarKeys.clear();
-    m_reportsEmptyFields = false;
-    m_areAllStepsVisited = !filePath.isEmpty() || modified;
-    m_updatesDerivedValues =
+    m_areMissingValuesReported = false;
+    m_areAllStepsVisited = !filePath.isEmpty() || hasUnsavedChanges;
+    m_isAutoDeriveEnabled =
         !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
     setSecrets({});
     emit planReplaced();
@@ -292,13 +292,13 @@ Result<> PlanSession::save(const QString &path)
     m_savedFileContent = bytes;
     // The nodes' imported configuration files have just been copied next to the plan file. Point
     // the plan at the copies, because later deployments update only the copies.
-    ClusterPlan planWithCopiedSnapshots = m_plan;
-    for (qsizetype i = 0; i < planWithCopiedSnapshots.nodes.size(); ++i)
-        planWithCopiedSnapshots.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
-    if (planWithCopiedSnapshots != m_plan)
-        setPlan(planWithCopiedSnapshots);
+    ClusterPlan planWithNewSnapshotPaths = m_plan;
+    for (qsizetype i = 0; i < planWithNewSnapshotPaths.nodes.size(); ++i)
+        planWithNewSnapshotPaths.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
+    if (planWithNewSnapshotPaths != m_plan)
+        setPlan(planWithNewSnapshotPaths);
     m_savedAt = QDateTime::currentDateTime();
-    setCreatedInWizard(absolutePath, bytes, m_updatesDerivedValues);
+    setCreatedInWizard(absolutePath, bytes, m_isAutoDeriveEnabled);
     endUndoMerging();
     m_undoStack.setClean();
     emit fileStateChanged();
@@ -306,7 +306,8 @@ Result<> PlanSession::save(const QString &path)
 }
 
 /// Names the Hazelcast cluster domain after the plan file on the first save, because clusters in
-/// one network need different domains. Does nothing if the plan may already have been deployed.
+/// one network need different domains. Does nothing if the user has changed the domain, or has
+/// visited the Deploy page and so may have deployed the old domain.
 void PlanSession::nameDomainAfterPlan(const QString &planName)
 {
     static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
@@ -338,7 +339,7 @@ void PlanSession::markVisited(const QString &stepId)
     emit visitedStepsChanged();
 }
 
-void PlanSession::recordFilledInSettings()
+void PlanSession::recordNonEmptySettings()
 {
     for (const PlanValue &planValue : allPlanValues(m_plan)) {
         if (planValue.isText() && !valueToText(planValue.value).isEmpty())
@@ -350,7 +351,7 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
     // A "missing value" is an empty text field of a new plan that the user has never filled in.
     // Issues about the contents of the product pack never count as missing values.
-    if (m_areAllStepsVisited || m_reportsEmptyFields ||
+    if (m_areAllStepsVisited || m_areMissingValuesReported ||
         m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
@@ -362,7 +363,7 @@ void PlanSession::setPlan(const ClusterPlan &plan)
     const Secrets secrets = updateDatabasePasswordKeys(m_secrets, m_plan, plan);
     m_plan = plan;
     if (!m_areAllStepsVisited)
-        recordFilledInSettings();
+        recordNonEmptySettings();
     m_isIssueCacheValid = false;
     fillInDiscoveredJars();
     setSecrets(secrets);
@@ -391,7 +392,7 @@ void PlanSession::translateIssues()
     emit issuesChanged();
 }
 
-void PlanSession::setPacks(const PackSurveys &packs)
+void PlanSession::setPackSurveys(const PackSurveys &packs)
 {
     if (packs == m_packSurveys)
         return;
@@ -405,10 +406,11 @@ void PlanSession::setPacks(const PackSurveys &packs)
         emit planChanged();
 }
 
-bool matchesAnyKeyPrefix(const QString &settingPath, const QStringList &prefixes)
+bool matchesAnySettingPrefix(const QString &settingPath, const QStringList &settingPrefixes)
 {
-    return std::ranges::any_of(
-        prefixes, [&](const QString &prefix) { return matchesKeyPrefix(settingPath, prefix); });
+    return std::ranges::any_of(settingPrefixes, [&](const QString &prefix) {
+        return matchesSettingPrefix(settingPath, prefix);
+    });
 }
 
 } // namespace das

@@ -24,15 +24,15 @@ class PlanSession : public QObject {
     Q_OBJECT
 
 public:
-    using Change = std::function<void(ClusterPlan &)>;
+    using PlanEdit = std::function<void(ClusterPlan &)>;
 
     explicit PlanSession(QObject *parent = nullptr);
 
     const ClusterPlan &plan() const { return m_plan; }
-    /// Applies `change` to the plan as one undo step named `text`, such as "add 4 nodes". Does
+    /// Applies `change` to the plan as one undo step named `undoText`, such as "add 4 nodes". Does
     /// nothing if the plan stays the same. Consecutive updates with the same non-empty `mergeKey`,
     /// such as keystrokes in one field, merge into one undo step.
-    void update(const QString &text, const Change &change, const QString &mergeKey = {});
+    void update(const QString &undoText, const PlanEdit &change, const QString &mergeKey = {});
     /// Makes the next update() a separate undo step. Call this when a field loses the focus.
     void endUndoMerging();
     QUndoStack &undoStack() { return m_undoStack; }
@@ -50,11 +50,11 @@ public:
     /// Returns the issues about required fields of a new plan that are still empty. They are kept
     /// apart from the other issues, so that a new plan does not start out full of errors.
     const QList<Issue> &missingValueIssues() const;
-    /// Starts reporting the empty required fields of the current plan as ordinary issues.
-    void revealMissingValues();
-    /// Returns the issues about the settings at or below the paths in `prefixes`. The prefix
+    /// Makes issues() include the empty required fields, which a new plan leaves out at first.
+    void revealMissingValueIssues();
+    /// Returns the issues about the settings at or below the paths in `settingPrefixes`. The prefix
     /// "cluster" matches "cluster" and "cluster/domain", but not "clusters".
-    QList<Issue> issuesUnder(const QStringList &prefixes) const;
+    QList<Issue> issuesForSettings(const QStringList &settingPrefixes) const;
     /// Suspends validation until resumeValidation() is called, so that the window appears sooner.
     void deferValidation() { m_isValidationDeferred = true; }
     /// Returns whether validation is suspended to speed up the program's start. While it is,
@@ -81,20 +81,20 @@ public:
     const QString &filePath() const { return m_filePath; }
     /// Returns an ID that identifies the open plan even if it has no file. Starting or opening
     /// another plan generates a new ID.
-    QString draftId() const { return m_draftId; }
+    QString openPlanId() const { return m_openPlanId; }
     /// Returns the name of the plan file without its suffix, or "New plan" if there is no file.
     QString name() const;
-    /// Returns whether the plan was started from scratch in this run, not opened, imported or
-    /// recovered.
+    /// Returns whether the user started the plan from scratch, as opposed to opening, importing or
+    /// recovering it.
     bool isNew() const { return !m_areAllStepsVisited; }
     /// Returns whether computed defaults, such as node host names, are updated when the plan is
     /// edited. This is true for plans created in the wizard, and false for imported plans.
-    bool updatesDerivedValues() const { return m_updatesDerivedValues; }
+    bool isAutoDeriveEnabled() const { return m_isAutoDeriveEnabled; }
     /// Sets whether computed defaults, such as node host names, are updated when the plan is
     /// edited. Crash recovery calls this to restore the flag.
-    void setUpdatesDerivedValues(bool updatesDerivedValues)
+    void setAutoDeriveEnabled(bool isAutoDeriveEnabled)
     {
-        m_updatesDerivedValues = updatesDerivedValues;
+        m_isAutoDeriveEnabled = isAutoDeriveEnabled;
     }
     bool isModified() const { return !m_undoStack.isClean(); }
     /// Returns the save status for display, such as "Unsaved changes" or "Saved 14:02".
@@ -105,9 +105,10 @@ public:
     /// relative path is resolved against the folder of the plan file, if there is a plan file.
     QString resolvePath(const QString &path) const;
 
-    /// Replaces the plan, and clears the undo stack and the passwords. If `modified` is true, the
-    /// plan is marked as having unsaved changes.
-    void start(const ClusterPlan &plan, bool modified = false, const QString &filePath = {});
+    /// Replaces the plan, and clears the undo stack and the passwords. If `hasUnsavedChanges` is
+    /// true, the plan is marked as having unsaved changes.
+    void start(const ClusterPlan &plan, bool hasUnsavedChanges = false,
+               const QString &filePath = {});
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
     /// Saves the plan to `path`. Configuration files that were imported from the nodes are copied
@@ -135,32 +136,32 @@ signals:
 private:
     friend class PlanCommand;
     void setPlan(const ClusterPlan &plan);
-    void recordFilledInSettings();
+    void recordNonEmptySettings();
     void fillInDiscoveredJars();
     void nameDomainAfterPlan(const QString &planName);
     bool isMissingValueIssue(const Issue &issue) const;
-    void setPacks(const PackSurveys &packs);
+    void setPackSurveys(const PackSurveys &packs);
 
     ClusterPlan m_plan;
     PackSurveys m_packSurveys;
     Secrets m_secrets;
     QUndoStack m_undoStack;
     QString m_filePath;
-    QString m_draftId;
+    QString m_openPlanId;
     QByteArray
         m_savedFileContent; ///< The content of the plan file when it was last read or written.
     QDateTime m_savedAt;
     QSet<QString> m_visitedStepIds;
     bool m_areAllStepsVisited = false;
-    bool m_updatesDerivedValues = true;
+    bool m_isAutoDeriveEnabled = true;
     int m_undoMergeGroupId = 0;
-    /// The text settings, such as "cluster/domain", that have ever been filled in. An empty field
-    /// in a new plan is reported as an issue immediately only if it is in this set.
+    /// The paths of the text settings that have had a value, such as "cluster/domain". Clearing
+    /// such a setting causes an issue immediately, even in a new plan.
     QSet<QString> m_settingsEverFilledIn;
     /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
     /// are remembered so that the automatic search for jars does not fill them in again.
     QSet<QString> m_clearedJarKeys;
-    bool m_reportsEmptyFields = false;
+    bool m_areMissingValuesReported = false;
     mutable QList<Issue> m_issues;
     mutable QList<Issue> m_missingValueIssues;
     mutable bool m_isIssueCacheValid = false;
@@ -168,7 +169,8 @@ private:
 };
 
 /// Returns whether the setting path `settingPath`, such as "cluster/domain", equals one of
-/// `prefixes` or is below one. In a prefix, "*" matches any one segment, as in "nodes/*/database".
-bool matchesAnyKeyPrefix(const QString &settingPath, const QStringList &prefixes);
+/// `settingPrefixes` or is below one. In a prefix, "*" matches any one segment, as in
+/// "nodes/*/database".
+bool matchesAnySettingPrefix(const QString &settingPath, const QStringList &settingPrefixes);
 
 } // namespace das

@@ -34,7 +34,7 @@ QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
 
 } // namespace
 
-QStringList recentPlans()
+QStringList recentPlanPaths()
 {
     QStringList paths = QSettings().value(kRecentPlansKey).toStringList();
     paths.removeIf([](const QString &path) { return !QFileInfo(path).isFile(); });
@@ -51,9 +51,9 @@ void addRecentPlan(const QString &path)
 
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 {
-    const Result<QByteArray> bytes = readFile(path);
+    const Result<QByteArray> fileContent = readFile(path);
     const Result<ClusterPlan> plan =
-        bytes ? planFromJson(*bytes, path) : tl::unexpected(bytes.error());
+        fileContent ? planFromJson(*fileContent, path) : tl::unexpected(fileContent.error());
     const QString saved = relativeDateText(QFileInfo(path).lastModified(), now);
     if (!plan)
         return {path, Text::tr("cannot be read"), {}, saved};
@@ -72,28 +72,29 @@ void setCompletedRunbookSteps(const QString &path, const QStringList &ids)
 {
     QSettings settings;
     QVariantMap completedStepsByPlan = settings.value(kCompletedRunbookStepsKey).toMap();
-    const QStringList recentPlanPaths = settings.value(kRecentPlansKey).toStringList();
+    const QStringList storedPaths = settings.value(kRecentPlansKey).toStringList();
     completedStepsByPlan.removeIf(
-        [&recentPlanPaths](auto entry) { return !recentPlanPaths.contains(entry.key()); });
+        [&storedPaths](auto entry) { return !storedPaths.contains(entry.key()); });
     completedStepsByPlan.insert(path, ids);
     settings.setValue(kCompletedRunbookStepsKey, completedStepsByPlan);
 }
 
-bool wasCreatedInWizard(const QString &path, const QByteArray &bytes)
+bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)
 {
-    const QVariantMap hashByPath = QSettings().value(kPlansCreatedInWizardKey).toMap();
-    return hashByPath.contains(path) && hashByPath[path].toString() == sha256Of(bytes);
+    const QVariantMap contentHashByPath = QSettings().value(kPlansCreatedInWizardKey).toMap();
+    return contentHashByPath.contains(path) &&
+           contentHashByPath[path].toString() == sha256Of(fileContent);
 }
 
-void setCreatedInWizard(const QString &path, const QByteArray &bytes, bool isCreatedInWizard)
+void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool isCreatedInWizard)
 {
     QSettings settings;
-    QVariantMap hashByPath = settings.value(kPlansCreatedInWizardKey).toMap();
-    hashByPath.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    hashByPath.remove(path);
+    QVariantMap contentHashByPath = settings.value(kPlansCreatedInWizardKey).toMap();
+    contentHashByPath.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
+    contentHashByPath.remove(path);
     if (isCreatedInWizard)
-        hashByPath.insert(path, sha256Of(bytes));
-    settings.setValue(kPlansCreatedInWizardKey, hashByPath);
+        contentHashByPath.insert(path, sha256Of(fileContent));
+    settings.setValue(kPlansCreatedInWizardKey, contentHashByPath);
 }
 
 } // namespace das

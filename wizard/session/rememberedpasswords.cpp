@@ -50,27 +50,29 @@ bool RememberedPasswords::hasRequestFailed(const QString &name) const
     return m_entriesByPasswordName.value(name).hasRequestFailed;
 }
 
-void RememberedPasswords::remember(const QString &name)
+void RememberedPasswords::storeInKeyring(const QString &name)
 {
     if (const std::optional<QString> value = sessionPassword(name); canRemember(name) && value)
-        m_keyring->write(m_entriesByPasswordName[name].key, *value, storeCallback(name, value));
+        m_keyring->write(m_entriesByPasswordName[name].key, *value,
+                         makeStoreReplyHandler(name, value));
 }
 
-void RememberedPasswords::forget(const QString &name)
+void RememberedPasswords::removeFromKeyring(const QString &name)
 {
     if (isRemembered(name))
-        m_keyring->remove(m_entriesByPasswordName[name].key, storeCallback(name, std::nullopt));
+        m_keyring->remove(m_entriesByPasswordName[name].key,
+                          makeStoreReplyHandler(name, std::nullopt));
 }
 
-void RememberedPasswords::syncAfterEdit(const QString &name)
+void RememberedPasswords::updateKeyringAfterEdit(const QString &name)
 {
     if (!isRemembered(name) ||
         m_entriesByPasswordName[name].storedPassword == sessionPassword(name))
         return;
     if (sessionPassword(name))
-        remember(name);
+        storeInKeyring(name);
     else
-        forget(name);
+        removeFromKeyring(name);
 }
 
 std::optional<QString> RememberedPasswords::sessionPassword(const QString &name) const
@@ -108,7 +110,7 @@ void RememberedPasswords::lookUpPasswords()
         if (entry.key.isEmpty() || std::exchange(entry.wasLookedUpInKeyring, true))
             continue;
         m_keyring->read(entry.key,
-                        callbackIgnoringStaleReply(name, [this, name](const KeyringReply &reply) {
+                        makeStaleReplyFilter(name, [this, name](const KeyringReply &reply) {
                             if (reply.kind == KeyringReply::Done)
                                 applyStoredPassword(name, reply.password);
                         }));
@@ -123,31 +125,30 @@ void RememberedPasswords::applyStoredPassword(const QString &name, const QString
 }
 
 Keyring::ReplyCallback
-RememberedPasswords::callbackIgnoringStaleReply(const QString &name,
-                                                const Keyring::ReplyCallback &handleReply)
+RememberedPasswords::makeStaleReplyFilter(const QString &name,
+                                          const Keyring::ReplyCallback &onKeyringReply)
 {
     return [self = QPointer(this), name, key = m_entriesByPasswordName.value(name).key,
-            handleReply](const KeyringReply &reply) {
+            onKeyringReply](const KeyringReply &reply) {
         if (self.isNull())
             return;
         self->m_isKeyringAvailable = reply.kind != KeyringReply::NoKeyring;
         if (self->m_entriesByPasswordName.value(name).key == key)
-            handleReply(reply);
+            onKeyringReply(reply);
         emit self->changed();
     };
 }
 
 Keyring::ReplyCallback
-RememberedPasswords::storeCallback(const QString &name,
-                                   const std::optional<QString> &storedPassword)
+RememberedPasswords::makeStoreReplyHandler(const QString &name,
+                                           const std::optional<QString> &storedPassword)
 {
-    return callbackIgnoringStaleReply(name,
-                                      [this, name, storedPassword](const KeyringReply &reply) {
-                                          KeyringEntry &entry = m_entriesByPasswordName[name];
-                                          entry.hasRequestFailed = reply.kind != KeyringReply::Done;
-                                          if (!entry.hasRequestFailed)
-                                              entry.storedPassword = storedPassword;
-                                      });
+    return makeStaleReplyFilter(name, [this, name, storedPassword](const KeyringReply &reply) {
+        KeyringEntry &entry = m_entriesByPasswordName[name];
+        entry.hasRequestFailed = reply.kind != KeyringReply::Done;
+        if (!entry.hasRequestFailed)
+            entry.storedPassword = storedPassword;
+    });
 }
 
 } // namespace das

@@ -35,17 +35,19 @@ public:
     /// Returns whether the last request to store or delete this password failed.
     bool hasRequestFailed(const QString &name) const;
 
-    void remember(const QString &name);
-    void forget(const QString &name);
+    void storeInKeyring(const QString &name);
+    void removeFromKeyring(const QString &name);
     /// Updates or deletes the keyring entry after the user has edited a remembered password.
-    void syncAfterEdit(const QString &name);
+    void updateKeyringAfterEdit(const QString &name);
 
 signals:
     void changed();
 
 private:
     struct KeyringEntry {
-        QString key; ///< The key in the keyring. Empty if no user name has been entered.
+        /// The key under which the keyring stores the password. Empty if no user name has been
+        /// entered.
+        QString key;
         bool wasLookedUpInKeyring = false;
         bool hasRequestFailed = false;
         std::optional<QString> storedPassword = {}; ///< The password in the keyring, if known.
@@ -55,12 +57,12 @@ private:
     void updateKeyringKeys();
     void lookUpPasswords();
     void applyStoredPassword(const QString &name, const QString &password);
-    /// Returns a callback that passes a keyring reply on to `handleReply`. The callback drops the
-    /// reply if the password's user name or server has changed since the request.
-    Keyring::ReplyCallback callbackIgnoringStaleReply(const QString &name,
-                                                      const Keyring::ReplyCallback &handleReply);
-    Keyring::ReplyCallback storeCallback(const QString &name,
-                                         const std::optional<QString> &storedPassword);
+    /// Returns a callback that passes a keyring reply on to `onKeyringReply`. The callback drops
+    /// the reply if the password's user name or server has changed since the request.
+    Keyring::ReplyCallback makeStaleReplyFilter(const QString &name,
+                                                const Keyring::ReplyCallback &onKeyringReply);
+    Keyring::ReplyCallback makeStoreReplyHandler(const QString &name,
+                                                 const std::optional<QString> &storedPassword);
     std::optional<QString> sessionPassword(const QString &name) const;
 
     PlanSession &m_session;

@@ -22,7 +22,7 @@ void copyJarSettings(const ClusterPlan &previousPlan, ClusterPlan &plan)
     plan.deploymentSync.clientJars = previousPlan.deploymentSync.clientJars;
 }
 
-bool matchesInitialPlan(const ClusterPlan &plan, bool withSampleValues)
+bool matchesAnyInitialPlan(const ClusterPlan &plan, bool withSampleValues)
 {
     constexpr std::array kAllPatterns{Pattern::FullyDistributed, Pattern::MinimumHa,
                                       Pattern::Custom};
@@ -43,8 +43,8 @@ QList<Pattern> supportedPatterns(const QString &productId)
 
 /// Creates a fresh plan, and copies into it the jar paths and the product pack that the user chose
 /// in `previousPlan`.
-ClusterPlan recreateInitialPlan(const ClusterPlan &previousPlan, const QString &productId,
-                                Pattern pattern, bool withSampleValues)
+ClusterPlan createPlanKeepingFiles(const ClusterPlan &previousPlan, const QString &productId,
+                                   Pattern pattern, bool withSampleValues)
 {
     ClusterPlan plan = createInitialPlan(pattern, withSampleValues, productId);
     copyJarSettings(previousPlan, plan);
@@ -93,7 +93,7 @@ ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QStr
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern,
                                    bool withSampleValues)
 {
-    return recreateInitialPlan(previousPlan, previousPlan.product, pattern, withSampleValues);
+    return createPlanKeepingFiles(previousPlan, previousPlan.product, pattern, withSampleValues);
 }
 
 void changeProduct(ClusterPlan &plan, const QString &productId)
@@ -104,19 +104,20 @@ void changeProduct(ClusterPlan &plan, const QString &productId)
     }
     const QList<Pattern> patterns = supportedPatterns(productId);
     const bool isPatternUserChosen = plan.pattern != supportedPatterns(plan.product).first();
-    const bool keepsPattern = isPatternUserChosen && patterns.contains(plan.pattern);
-    plan = recreateInitialPlan(plan, productId, keepsPattern ? plan.pattern : patterns.first(),
+    const bool shouldKeepPattern = isPatternUserChosen && patterns.contains(plan.pattern);
+    plan =
+        createPlanKeepingFiles(plan, productId, shouldKeepPattern ? plan.pattern : patterns.first(),
                                isUneditedSamplePlan(plan));
 }
 
 bool isUneditedInitialPlan(const ClusterPlan &plan)
 {
-    return matchesInitialPlan(plan, false) || matchesInitialPlan(plan, true);
+    return matchesAnyInitialPlan(plan, false) || matchesAnyInitialPlan(plan, true);
 }
 
 bool isUneditedSamplePlan(const ClusterPlan &plan)
 {
-    return matchesInitialPlan(plan, true);
+    return matchesAnyInitialPlan(plan, true);
 }
 
 QString defaultProductId()
@@ -124,14 +125,14 @@ QString defaultProductId()
     return u"wso2das-3.1.0"_s;
 }
 
-ClusterPlan newPlan()
+ClusterPlan createDefaultPlan()
 {
-    const QString product = QSettings().value(kLastUsedProductKey, defaultProductId()).toString();
+    const QString productId = QSettings().value(kLastUsedProductKey, defaultProductId()).toString();
     // The default deployment pattern is hard-coded here instead of being read from the product
     // profile, because loading the profiles would delay the appearance of the window.
-    const bool isDas = product.startsWith("wso2das-"_L1);
+    const bool isDas = productId.startsWith("wso2das-"_L1);
     return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, false,
-                             product);
+                             productId);
 }
 
 void rememberProduct(const QString &productId)

@@ -14,22 +14,22 @@ ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QStr
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern,
                                    bool withSampleValues);
 
-/// Switches the plan to another product version. A plan that the user has not edited yet is reset
-/// to the defaults of that version, but keeps a deployment pattern that the user chose if the
-/// version supports that pattern.
+/// Switches the plan to another product version. An unedited plan is reset to the defaults of that
+/// version. The deployment pattern that the user chose is kept if the version supports it.
 void changeProduct(ClusterPlan &plan, const QString &productId);
 
-/// Returns whether the user has not edited the new plan, except to choose a product pack or jars.
+/// Returns whether the plan still has its initial values. Choosing a product pack or jars does not
+/// count as an edit.
 bool isUneditedInitialPlan(const ClusterPlan &plan);
 /// Returns whether the plan is a sample plan whose example values the user has not edited.
 bool isUneditedSamplePlan(const ClusterPlan &plan);
 
-/// Returns the ID of the product for new plans when no product has been remembered yet.
+/// Returns the ID of the product that new plans use until rememberProduct() has saved one.
 QString defaultProductId();
 
 /// Returns an empty plan for the most recently used product, in that product's default pattern.
-ClusterPlan newPlan();
-/// Saves the product that newPlan() uses in the settings. Ignores an unsupported product.
+ClusterPlan createDefaultPlan();
+/// Saves `productId` in QSettings as the product for new plans. Ignores an unsupported product.
 void rememberProduct(const QString &productId);
 
 } // namespace das

@@ -142,7 +142,7 @@ void StartPage::dropEvent(QDropEvent *event)
 {
     if (const QString zip = draggedZip(*event->mimeData()); !zip.isEmpty()) {
         event->acceptProposedAction();
-        return m_pack->choose(zip);
+        return m_pack->choosePack(zip);
     }
     const QStringList folders = draggedFolders(*event->mimeData());
     if (folders.isEmpty()) {
@@ -329,7 +329,7 @@ void StartPage::loadRecentPlans()
 {
     constexpr int kMaxShown = 4; // more do not fit beside the cards
     QList<RecentPlan> plans;
-    for (const QString &path : recentPlans().mid(0, kMaxShown))
+    for (const QString &path : recentPlanPaths().mid(0, kMaxShown))
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
     if (m_recentList == nullptr) {
         if (plans.isEmpty())

@@ -196,7 +196,7 @@ void IssueStrip::focusRow(int index) const
 void IssueStrip::rebuildRows()
 {
     const int focusedRow = focusedRowIndex();
-    QList<Issue> issues = m_extraIssues + m_session.issuesUnder(m_settingPathPrefixes);
+    QList<Issue> issues = m_extraIssues + m_session.issuesForSettings(m_settingPathPrefixes);
     if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_rowsWidget != nullptr)
         return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);

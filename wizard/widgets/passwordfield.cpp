@@ -32,7 +32,7 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
         m_session.setSecret(m_passwordName, text.isEmpty() ? std::nullopt : std::optional(text));
     });
     connect(this, &QLineEdit::editingFinished, this,
-            [this] { RememberedPasswords::of(m_session).syncAfterEdit(m_passwordName); });
+            [this] { RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName); });
     connect(&session, &PlanSession::secretsChanged, this, &PasswordField::load);
     load();
 }

@@ -15,9 +15,9 @@ RememberCheck::RememberCheck(PlanSession &session, const QString &passwordName,
     setHelp(*this, tr("Saved for this user and server."));
     connect(this, &QCheckBox::clicked, this, [this](bool on) {
         if (on)
-            m_rememberedPasswords.remember(m_passwordName);
+            m_rememberedPasswords.storeInKeyring(m_passwordName);
         else
-            m_rememberedPasswords.forget(m_passwordName);
+            m_rememberedPasswords.removeFromKeyring(m_passwordName);
     });
     connect(&m_rememberedPasswords, &RememberedPasswords::changed, this, &RememberCheck::load);
     load();

@@ -28,17 +28,17 @@ AllIssues::AllIssues(WizardPages &pages, QWidget *window)
     newLayout<QVBoxLayout>(content())->addWidget(m_issuesView);
     connect(m_issuesView, &IssuesView::chosen, this, [this](const QString &settingPath) {
         hide();
-        emit chosen(settingPath);
+        emit issueChosen(settingPath);
     });
     connect(m_issuesView, &QListView::clicked, m_issuesView, &QListView::activated);
 }
 
-void AllIssues::toggle(QWidget *anchor)
+void AllIssues::togglePopover(QWidget *anchor)
 {
     if (isVisible())
         return closeAndReturnFocus();
     QList<IssueRow> rows;
-    for (const PlanPage *page : m_pages.all()) {
+    for (const PlanPage *page : m_pages.ensureAllPages()) {
         const QList<Issue> issues = page->pageIssues();
         if (!issues.isEmpty())
             rows.append({.title = page->heading()});
@@ -52,11 +52,11 @@ void AllIssues::toggle(QWidget *anchor)
     qApp->installEventFilter(this);
 }
 
-void AllIssues::chooseAdjacentIssue(const PlanPage &currentPage, bool forward)
+void AllIssues::activateAdjacentIssue(const PlanPage &currentPage, bool forward)
 {
     QList<Issue> issues = currentPage.pageIssues();
     if (issues.isEmpty()) {
-        for (const PlanPage *page : m_pages.all())
+        for (const PlanPage *page : m_pages.ensureAllPages())
             issues.append(page->pageIssues());
     }
     const qsizetype count = issues.size();
@@ -68,7 +68,7 @@ void AllIssues::chooseAdjacentIssue(const PlanPage &currentPage, bool forward)
     if (lastChosenIssue != issues.end())
         nextIndex = (lastChosenIssue - issues.begin() + (forward ? 1 : count - 1)) % count;
     m_lastChosenIssueMessage = issues[nextIndex].message;
-    emit chosen(issues[nextIndex].where);
+    emit issueChosen(issues[nextIndex].where);
 }
 
 bool AllIssues::eventFilter(QObject *watched, QEvent *event)

@@ -17,15 +17,15 @@ public:
     AllIssues(WizardPages &pages, QWidget *window);
 
     /// Opens the popover at the widget `anchor`, or closes the popover if it is open.
-    void toggle(QWidget *anchor);
-    /// Emits chosen() for the next issue on the current page, or the previous one if `forward` is
-    /// false. If the current page has no issues, cycles through the issues of all pages.
-    void chooseAdjacentIssue(const PlanPage &currentPage, bool forward);
+    void togglePopover(QWidget *anchor);
+    /// Emits issueChosen() for the next issue on the current page, or the previous one if `forward`
+    /// is false. If the current page has no issues, cycles through the issues of all pages.
+    void activateAdjacentIssue(const PlanPage &currentPage, bool forward);
 
 signals:
     /// Emitted when the user chooses an issue. `settingPath` identifies the affected setting, such
     /// as "cluster/domain".
-    void chosen(const QString &settingPath);
+    void issueChosen(const QString &settingPath);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

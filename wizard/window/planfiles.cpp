@@ -55,12 +55,12 @@ void PlanFiles::startUnsavedPlan(const ClusterPlan &plan, const std::function<vo
 
 void PlanFiles::save()
 {
-    saveAndContinue([] {}, m_session.filePath().isEmpty());
+    saveThenCall([] {}, m_session.filePath().isEmpty());
 }
 
 void PlanFiles::saveAs()
 {
-    saveAndContinue([] {}, true);
+    saveThenCall([] {}, true);
 }
 
 void PlanFiles::offerToSave(const std::function<void()> &onDone)
@@ -69,13 +69,13 @@ void PlanFiles::offerToSave(const std::function<void()> &onDone)
         return onDone();
     m_dialogs->askToSave(m_session.name(), [this, onDone](SaveAnswer answer) {
         if (answer == SaveAnswer::Save)
-            saveAndContinue(onDone, m_session.filePath().isEmpty());
+            saveThenCall(onDone, m_session.filePath().isEmpty());
         else if (answer == SaveAnswer::CloseWithoutSaving)
             onDone();
     });
 }
 
-void PlanFiles::saveAndContinue(const std::function<void()> &onDone, bool askForFile)
+void PlanFiles::saveThenCall(const std::function<void()> &onDone, bool shouldAskForPath)
 {
     const auto save = [this, onDone](const QString &path) {
         if (const Result<> saved = m_session.save(path); !saved) {
@@ -85,9 +85,9 @@ void PlanFiles::saveAndContinue(const std::function<void()> &onDone, bool askFor
         addToRecentPlans();
         onDone();
     };
-    if (!askForFile && !m_session.hasFileChangedOnDisk())
+    if (!shouldAskForPath && !m_session.hasFileChangedOnDisk())
         return save(m_session.filePath());
-    if (!askForFile)
+    if (!shouldAskForPath)
         return m_dialogs->confirm(
             tr("%1 has changed on disk").arg(m_session.name()),
             tr("Saving overwrites these changes. To keep both versions, use \"Save as\"."),
@@ -127,18 +127,18 @@ bool PlanFiles::eventFilter(QObject * /*watched*/, QEvent *event)
 
 void PlanFiles::offerRecovery()
 {
-    const std::optional<RecoveredPlan> recovered = m_recovery.findAbandonedPlan();
-    if (!recovered)
+    const std::optional<RecoveredPlan> abandonedPlan = m_recovery.findAbandonedPlan();
+    if (!abandonedPlan)
         return;
-    const QString name = recovered->filePath.isEmpty()
+    const QString name = abandonedPlan->filePath.isEmpty()
                              ? tr("A new plan")
-                             : QFileInfo(recovered->filePath).completeBaseName();
+                             : QFileInfo(abandonedPlan->filePath).completeBaseName();
     m_dialogs->confirm(tr("%1 has unsaved changes").arg(name),
                        tr("DAS Setup closed before you saved them."), tr("&Discard"),
-                       tr("&Recover"), [this, plan = *recovered](bool shouldDiscard) {
+                       tr("&Recover"), [this, plan = *abandonedPlan](bool shouldDiscard) {
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
-                               m_session.setUpdatesDerivedValues(plan.updatesDerivedValues);
+                               m_session.setAutoDeriveEnabled(plan.isAutoDeriveEnabled);
                            }
                            PlanRecovery::discard(plan);
                        });

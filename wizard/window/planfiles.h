@@ -39,7 +39,7 @@ signals:
     void opened();
 
 private:
-    void saveAndContinue(const std::function<void()> &onDone, bool askForFile);
+    void saveThenCall(const std::function<void()> &onDone, bool shouldAskForPath);
     void addToRecentPlans();
 
     PlanSession &m_session;

@@ -44,7 +44,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     setOption(QWizard::NoCancelButton);
     setOption(QWizard::NoBackButtonOnStartPage);
     m_footer = new WizardFooter(*this);
-    connect(m_footer, &WizardFooter::problemButtonClicked, this, &SetupWizard::focusFirstIssue);
+    connect(m_footer, &WizardFooter::issueButtonClicked, this, &SetupWizard::focusFirstIssue);
     connect(m_footer, &WizardFooter::backClicked, this, [this] { goToAdjacentStep(false); });
     connect(m_planFiles, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
@@ -52,7 +52,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     addWizardActions(*this, m_session);
     connectSession();
     restoreWizardGeometry(*this);
-    refreshSteps();
+    refreshSidePanel();
     refreshTitle();
 }
 
@@ -80,13 +80,13 @@ QString SetupWizard::currentStepId() const
 PlanPage *SetupWizard::page(const QString &stepId) const
 {
     const int id = m_pages->pageIdForStep(stepId);
-    return id < 0 ? nullptr : m_pages->at(id);
+    return id < 0 ? nullptr : m_pages->ensurePage(id);
 }
 
 bool SetupWizard::isReachable(const QString &stepId) const
 {
     const int id = m_pages->pageIdForStep(stepId);
-    return id >= 0 && m_pages->isReachable(id);
+    return id >= 0 && m_pages->isPageReachable(id);
 }
 
 bool SetupWizard::isNavigationBlocked() const
@@ -112,7 +112,7 @@ void SetupWizard::goToField(const QString &settingPath)
 {
     const int id = m_pages->pageIdForSetting(settingPath);
     if (id >= 0 && goToStep(stepIds()[id]))
-        m_pages->at(id)->focusField(settingPath);
+        m_pages->ensurePage(id)->focusField(settingPath);
 }
 
 void SetupWizard::showOpenedPlan()
@@ -132,12 +132,12 @@ void SetupWizard::setDialogs(Dialogs &dialogs)
 
 void SetupWizard::offerRecovery()
 {
-    // Report interrupted deployments first. The dialog that offers to recover an unsaved plan then
-    // opens on top, so the user answers it before the others.
+    // Open the dialogs about interrupted deployments first. The dialog about an unsaved plan then
+    // opens on top of them, so the user answers it first.
     RolloutMarker::tellLeftBehind(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
-        // The plan may not be open yet, because the user may first be asked to save the old plan.
+        // `planFile` is not open yet if open() first asks the user to save the current plan.
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
@@ -148,7 +148,7 @@ void SetupWizard::offerRecovery()
 void SetupWizard::newPlan()
 {
     m_planFiles->offerToSave([this] {
-        m_session.start(das::newPlan());
+        m_session.start(das::createDefaultPlan());
         goToStep(stepIds().first());
     });
 }
@@ -189,8 +189,8 @@ void SetupWizard::closeEvent(QCloseEvent *event)
 void SetupWizard::showEvent(QShowEvent *event)
 {
     QWizard::showEvent(event);
-    trimWizardFrame(*this);
-    setTabOrders();
+    removeWizardDecorations(*this);
+    updateTabOrder();
     refreshFooter();
 }
 
@@ -200,7 +200,7 @@ void SetupWizard::paintEvent(QPaintEvent *event)
     if (std::exchange(m_hasBeenPainted, true))
         return;
     QMetaObject::invokeMethod(&m_session, &PlanSession::resumeValidation, Qt::QueuedConnection);
-    m_pages->createRemainingPages();
+    m_pages->startCreatingRemainingPages();
 }
 
 void SetupWizard::changeEvent(QEvent *event)
@@ -210,7 +210,7 @@ void SetupWizard::changeEvent(QEvent *event)
                                       event->type() == QEvent::FontChange ||
                                       event->type() == QEvent::PaletteChange;
     if (hasAppearanceChanged && isVisible())
-        trimWizardFrame(*this);
+        removeWizardDecorations(*this);
 }
 
 void SetupWizard::connectPages()
@@ -218,13 +218,14 @@ void SetupWizard::connectPages()
     connect(m_pages, &WizardPages::pageCreated, this,
             [this](PlanPage *page) { connectPage(*page); });
     connect(m_pages, &WizardPages::allPagesCreated, this, [this] {
-        // Set the tab order again, because the first page has gained widgets since it was shown.
-        setTabOrders();
+        // Set the tab order again, to include widgets that the first page created after it
+        // appeared.
+        updateTabOrder();
         refresh();
         emit opened();
     });
     connect(this, &QWizard::currentIdChanged, this, &SetupWizard::onPageEntered);
-    m_pages->at(0);
+    m_pages->ensurePage(0);
 }
 
 void SetupWizard::connectPage(PlanPage &page)
@@ -245,7 +246,7 @@ void SetupWizard::addSidePanel()
     setSideWidget(m_sidePanel);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
-            [this] { allIssues().toggle(m_sidePanel->issuesButton()); });
+            [this] { issuesPopover().togglePopover(m_sidePanel->issuesButton()); });
 }
 
 void SetupWizard::connectSession()
@@ -255,41 +256,42 @@ void SetupWizard::connectSession()
     connect(&ConnectionTests::of(m_session), &ConnectionTests::changed, this,
             &SetupWizard::refresh);
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
-    connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSteps);
+    connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
 }
 
 void SetupWizard::onPageEntered(int id)
 {
-    if (id < 0) // restart() briefly sets the current page ID to -1.
+    // QWizard::restart() briefly sets the current page ID to -1.
+    if (id < 0)
         return;
     m_session.endUndoMerging();
     if (m_pages->entries()[id].section != StepSection::Plan)
-        m_session.revealMissingValues(); // The user is past the data entry pages.
+        m_session.revealMissingValueIssues(); // All data entry pages precede this page.
     refresh();
-    setTabOrders();
-    trimWizardFrame(*this);
+    updateTabOrder();
+    removeWizardDecorations(*this);
     currentPlanPage()->focusInitialField();
 }
 
 void SetupWizard::refresh()
 {
-    refreshSteps();
+    refreshSidePanel();
     refreshFooter();
 }
 
-void SetupWizard::refreshSteps()
+void SetupWizard::refreshSidePanel()
 {
     m_stepModel->setSteps(m_pages->steps());
     m_sidePanel->setIssueCounts(countIssues(m_session.issues()));
-    // Start keyboard navigation in the step list at the current step.
+    // Make the current step the list's current item, so that the arrow keys move from there.
     if (!m_sidePanel->stepList()->hasFocus())
         m_sidePanel->stepList()->setCurrentIndex(m_stepModel->indexOfStep(currentStepId()));
 }
 
 void SetupWizard::refreshFooter()
 {
-    m_footer->setNextOpensReview(m_pages->reviewPageAfter(currentId()) >= 0);
+    m_footer->setNextOpensReview(m_pages->skipToReviewPageId(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
         m_footer->showPage(*page, currentId() > 0, nextId() >= 0);
 }
@@ -301,12 +303,13 @@ void SetupWizard::refreshTitle()
     setWindowModified(m_session.isModified());
 }
 
-void SetupWizard::setTabOrders()
+void SetupWizard::updateTabOrder()
 {
     const PlanPage *page = currentPlanPage();
     if (page == nullptr)
         return;
-    // The tab order is page, footer, side panel. By default, Qt would start with the footer.
+    // Make Tab go through the page, then the footer, then the side panel. Qt's default order would
+    // put the footer before the page.
     QList<QWidget *> tabOrderWidgets = page->tabStops();
     tabOrderWidgets += m_footer->tabStops() + m_sidePanel->tabStops();
     for (qsizetype i = 0; i + 1 < tabOrderWidgets.size(); ++i)
@@ -324,7 +327,7 @@ void SetupWizard::goToAdjacentStep(bool forward)
 
 int SetupWizard::nextId() const
 {
-    if (const int reviewPageId = m_pages->reviewPageAfter(currentId()); reviewPageId >= 0)
+    if (const int reviewPageId = m_pages->skipToReviewPageId(currentId()); reviewPageId >= 0)
         return reviewPageId;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
         // Skip pages that do not apply to this plan. A page that does not exist yet is assumed to
@@ -337,10 +340,10 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
-    for (int id = currentId() + 1; id < m_pages->reviewPageAfter(currentId()); ++id)
+    for (int id = currentId() + 1; id < m_pages->skipToReviewPageId(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
-        m_pages->at(nextId()); // Creates the next page, which QWizard is about to show.
+        m_pages->ensurePage(nextId()); // Creates the next page, which QWizard is about to show.
     return QWizard::validateCurrentPage();
 }
 
@@ -348,38 +351,39 @@ void SetupWizard::focusFirstIssue()
 {
     PlanPage *page = currentPlanPage();
     if (!page->missingValueIssues().isEmpty())
-        m_session.revealMissingValues();
-    const QList<Issue> issues = page->pageIssues(); // Errors are sorted first.
+        m_session.revealMissingValueIssues();
+    // pageIssues() lists errors first, so an error gets the focus before a warning.
+    const QList<Issue> issues = page->pageIssues();
     if (!issues.isEmpty())
         page->focusField(issues.first().where);
     else if (page->reasonNotReady().isEmpty())
         page->focusConnectionTest();
 }
 
-AllIssues &SetupWizard::allIssues()
+AllIssues &SetupWizard::issuesPopover()
 {
     if (m_issuesPopover == nullptr) {
         m_issuesPopover = new AllIssues(*m_pages, this);
-        connect(m_issuesPopover, &AllIssues::chosen, this, &SetupWizard::goToField);
+        connect(m_issuesPopover, &AllIssues::issueChosen, this, &SetupWizard::goToField);
         connect(this, &QWizard::currentIdChanged, m_issuesPopover, &QWidget::hide);
     }
     return *m_issuesPopover;
 }
 
-void SetupWizard::goToNextIssue(bool forward)
+void SetupWizard::goToAdjacentIssue(bool forward)
 {
     if (!currentPlanPage()->goToNextItem(forward))
-        allIssues().chooseAdjacentIssue(*currentPlanPage(), forward);
+        issuesPopover().activateAdjacentIssue(*currentPlanPage(), forward);
 }
 
-QList<QWidget *> SetupWizard::focusAreas() const
+QList<QWidget *> SetupWizard::focusCycleWidgets() const
 {
-    QList<QWidget *> focusAreas{m_sidePanel->stepList()};
-    focusAreas += currentPlanPage()->tabStops().mid(0, 1);
+    QList<QWidget *> focusCycleWidgets{m_sidePanel->stepList()};
+    focusCycleWidgets += currentPlanPage()->tabStops().mid(0, 1);
     if (m_sidePanel->issuesButton()->isEnabled())
-        focusAreas.append(m_sidePanel->issuesButton());
-    focusAreas.append(m_footer->buttonToFocus());
-    return focusAreas;
+        focusCycleWidgets.append(m_sidePanel->issuesButton());
+    focusCycleWidgets.append(m_footer->buttonToFocus());
+    return focusCycleWidgets;
 }
 
 void SetupWizard::showHelp()
@@ -405,7 +409,7 @@ void SetupWizard::closeOpenPopover()
 PlanPage *SetupWizard::currentPlanPage() const
 {
     const int id = currentId();
-    return id < 0 ? nullptr : m_pages->at(id);
+    return id < 0 ? nullptr : m_pages->ensurePage(id);
 }
 
 } // namespace das

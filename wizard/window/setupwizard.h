@@ -46,22 +46,24 @@ public:
     /// nodes or if a node has no address.
     void showOpenedPlan();
 
-    /// Replaces the desktop's dialogs, for example in tests. Does not take ownership.
+    /// Replaces the object that shows message boxes and file dialogs, for example with a fake in
+    /// tests. Does not take ownership.
     void setDialogs(Dialogs &dialogs);
     PlanFiles &files() const { return *m_planFiles; }
 
     void newPlan();
-    /// Offers to recover the unsaved plans and interrupted deployments of earlier program runs.
+    /// Reports deployments that an earlier run of the program left unfinished, and offers to
+    /// recover a plan that was not saved.
     void offerRecovery();
 
     /// Goes to the next or previous page, skipping pages that do not apply to the plan. Does not go
     /// forward from an incomplete page.
     void goToAdjacentStep(bool forward);
-    /// Goes to the next or previous validation issue. Some pages step through their own list
-    /// instead, such as the list of changed files.
-    void goToNextIssue(bool forward);
+    /// Goes to the next or previous validation issue. On a page with its own list, such as the list
+    /// of changed files, goes to the next or previous item of that list instead.
+    void goToAdjacentIssue(bool forward);
     /// Returns the widgets that F6 cycles through: step list, page, issues button and footer.
-    QList<QWidget *> focusAreas() const;
+    QList<QWidget *> focusCycleWidgets() const;
     void showHelp();
     void showAbout();
 
@@ -94,12 +96,12 @@ private:
     void connectSession();
     void onPageEntered(int id);
     void refresh();
-    void refreshSteps();
+    void refreshSidePanel();
     void refreshFooter();
     void refreshTitle();
-    void setTabOrders();
+    void updateTabOrder();
     void focusFirstIssue();
-    AllIssues &allIssues();
+    AllIssues &issuesPopover();
     void closeOpenPopover();
     PlanPage *currentPlanPage() const;
 

@@ -48,20 +48,21 @@ private:
 
 void focusNextWindowArea(const SetupWizard &wizard, bool forward)
 {
-    const QList<QWidget *> focusAreas = wizard.focusAreas();
+    const QList<QWidget *> focusCycleWidgets = wizard.focusCycleWidgets();
     const QWidget *focusedWidget = QApplication::focusWidget();
-    qsizetype index = focusAreas.indexOf(focusedWidget);
+    qsizetype index = focusCycleWidgets.indexOf(focusedWidget);
     if (index < 0 && focusedWidget != nullptr && wizard.currentPage()->isAncestorOf(focusedWidget))
         index = 1;
-    const qsizetype count = focusAreas.size();
-    focusAreas[(index + (forward ? 1 : count - 1)) % count]->setFocus(Qt::ShortcutFocusReason);
+    const qsizetype count = focusCycleWidgets.size();
+    focusCycleWidgets[(index + (forward ? 1 : count - 1)) % count]->setFocus(
+        Qt::ShortcutFocusReason);
 }
 
 /// Adds an action for each language, labelled in that language so that its speakers can find it.
 void addLanguageActions(QMenu &menu, SetupWizard &wizard)
 {
     auto *choices = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
-    const QString chosen = chosenLanguage();
+    const QString chosen = savedLanguageCode();
     const auto addLanguageAction = [&menu, &wizard, &chosen, choices](const QString &text,
                                                                       const QString &code) {
         QAction *action = choices->addAction(menu.addAction(text));
@@ -112,8 +113,9 @@ void addWizardActions(SetupWizard &wizard, PlanSession &session)
     addShortcut(Qt::Key_F6, [&wizard] { focusNextWindowArea(wizard, true); });
     addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F6),
                 [&wizard] { focusNextWindowArea(wizard, false); });
-    addShortcut(Qt::Key_F8, [&wizard] { wizard.goToNextIssue(true); });
-    addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F8), [&wizard] { wizard.goToNextIssue(false); });
+    addShortcut(Qt::Key_F8, [&wizard] { wizard.goToAdjacentIssue(true); });
+    addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F8),
+                [&wizard] { wizard.goToAdjacentIssue(false); });
     addShortcut(QKeySequence::Undo, [&session] { session.undoStack().undo(); });
     addShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z),
                 [&session] { session.undoStack().redo(); });
@@ -156,7 +158,7 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
     });
     QObject::connect(menu, &QMenu::aboutToShow, recentMenu, [recentMenu, &wizard, &files] {
         recentMenu->clear();
-        const QStringList paths = recentPlans();
+        const QStringList paths = recentPlanPaths();
         recentMenu->setEnabled(!paths.isEmpty());
         for (const QString &path : paths) {
             QAction *action = recentMenu->addAction(QFileInfo(path).completeBaseName(), &wizard,

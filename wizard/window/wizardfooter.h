@@ -20,8 +20,8 @@ public:
 
     /// Returns the footer's buttons in tab order.
     QList<QWidget *> tabStops() const;
-    /// Returns the footer button that should get the focus: Next if it is usable, otherwise the
-    /// button that explains a problem if it is visible, otherwise Back.
+    /// Returns the footer button that should get the focus. In order of preference, this is Next if
+    /// it is usable, the button that shows the page's issue if it is visible, or Back.
     QWidget *buttonToFocus() const;
     /// Updates the buttons for `page`. The flags tell whether a previous and a next page exist.
     void showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage);
@@ -29,14 +29,14 @@ public:
     void setNextOpensReview(bool nextOpensReview);
 
 signals:
-    void problemButtonClicked();
+    void issueButtonClicked();
     void backClicked();
 
 private:
-    void showProblem(const QString &text, const QString &iconName);
+    void showIssue(const QString &text, const QString &iconName);
 
     QWizard &m_wizard;
-    QToolButton *m_problemButton;
+    QToolButton *m_issueButton;
     QPushButton *m_backButton;
 };
 

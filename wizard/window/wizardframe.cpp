@@ -33,7 +33,7 @@ QHBoxLayout *findButtonLayout(const QLayout &mainLayout)
     return nullptr;
 }
 
-void flattenSeparator(const QLayout &mainLayout)
+void drawSeparatorAsHairline(const QLayout &mainLayout)
 {
     for (int i = 0; i < mainLayout.count(); ++i) {
         QWidget *separator = mainLayout.itemAt(i)->widget();
@@ -54,7 +54,7 @@ void flattenSeparator(const QLayout &mainLayout)
 
 } // namespace
 
-void trimWizardFrame(QWizard &wizard)
+void removeWizardDecorations(QWizard &wizard)
 {
     if (const QWidget *sidePanel = wizard.sideWidget()) {
         removeMargins(sidePanel->parentWidget());
@@ -72,12 +72,12 @@ void trimWizardFrame(QWizard &wizard)
         return;
     if (QHBoxLayout *buttonLayout = findButtonLayout(*frameParent->layout())) {
         const Grid grid(&wizard);
-        // The left margin is smaller because the flat button at the left has its own padding.
+        // The left margin is smaller because the footer's issue button has its own padding.
         buttonLayout->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
                                          grid.lines(1.5), grid.lines(2.0 / 3));
         buttonLayout->setSpacing(grid.lines(1.0 / 2));
     }
-    flattenSeparator(*frameParent->layout());
+    drawSeparatorAsHairline(*frameParent->layout());
 }
 
 void restoreWizardGeometry(QWizard &wizard)
@@ -89,8 +89,8 @@ void restoreWizardGeometry(QWizard &wizard)
     if (const QScreen *screen = QApplication::primaryScreen()) {
         const QRect availableArea = screen->availableGeometry();
         wizard.resize(wizard.size().boundedTo(availableArea.size() * 9 / 10));
-        // Qt centres a dialog without allowing for its title bar, which could end up off the
-        // screen.
+        // Position the window explicitly. Qt ignores the title bar when it centres a dialog, so the
+        // title bar could be off the screen.
         const QSize freeScreenSpace = availableArea.size() - wizard.size();
         wizard.move(availableArea.topLeft() +
                     QPoint(freeScreenSpace.width() / 2, std::max(0, freeScreenSpace.height() / 3)));

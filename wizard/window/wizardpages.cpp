@@ -15,7 +15,7 @@ WizardPages::WizardPages(QWizard &wizard, PlanSession &session, const QList<Page
       m_entries(entries),
       m_pages(entries.size(), nullptr)
 {
-    connect(&m_pageCreationTimer, &QTimer::timeout, this, &WizardPages::createNextPage);
+    connect(&m_pageCreationTimer, &QTimer::timeout, this, &WizardPages::createFirstMissingPage);
 }
 
 int WizardPages::pageIdForStep(const QString &stepId) const
@@ -25,7 +25,7 @@ int WizardPages::pageIdForStep(const QString &stepId) const
                                     : static_cast<int>(std::distance(m_entries.begin(), found));
 }
 
-PlanPage *WizardPages::at(int id)
+PlanPage *WizardPages::ensurePage(int id)
 {
     if (m_pages[id] == nullptr) {
         PlanPage *page = m_entries[id].create(m_session);
@@ -37,10 +37,10 @@ PlanPage *WizardPages::at(int id)
     return m_pages[id];
 }
 
-QList<PlanPage *> WizardPages::all()
+QList<PlanPage *> WizardPages::ensureAllPages()
 {
     for (int id = 0; id < m_pages.size(); ++id)
-        at(id);
+        ensurePage(id);
     return m_pages;
 }
 
@@ -57,10 +57,12 @@ QList<Step> WizardPages::steps()
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
             step.status = shownStatus(status, m_session.isVisited(entry.id), page->pageIssues());
-            const QList<Issue> missing = page->missingValueIssues();
-            if (step.status.state == StepState::Complete && countIssues(missing).errors > 0)
-                step.status = {.summary = missing.first().message, .state = StepState::NotVisited};
-            step.isReachable = isReachable(id);
+            const QList<Issue> missingValueIssues = page->missingValueIssues();
+            if (step.status.state == StepState::Complete &&
+                countIssues(missingValueIssues).errors > 0)
+                step.status = {.summary = missingValueIssues.first().message,
+                               .state = StepState::NotVisited};
+            step.isReachable = isPageReachable(id);
         }
         steps.append(step);
     }
@@ -69,14 +71,14 @@ QList<Step> WizardPages::steps()
 
 int WizardPages::pageIdForSetting(const QString &settingPath)
 {
-    const QList<PlanPage *> pages = all();
+    const QList<PlanPage *> pages = ensureAllPages();
     const auto page = std::ranges::find_if(pages, [&settingPath](const PlanPage *candidate) {
-        return matchesAnyKeyPrefix(settingPath, candidate->settingPathPrefixes());
+        return matchesAnySettingPrefix(settingPath, candidate->settingPathPrefixes());
     });
     return page == pages.end() ? -1 : static_cast<int>(std::distance(pages.begin(), page));
 }
 
-bool WizardPages::isReachable(int id) const
+bool WizardPages::isPageReachable(int id) const
 {
     const int currentPageId = m_wizard.currentId();
     return currentPageId < 0 || currentPageId == id || !m_pages[currentPageId]->blocksNavigation();
@@ -91,7 +93,7 @@ int WizardPages::adjacentPageId(int id, bool forward)
     return id < m_pages.size() ? id : -1;
 }
 
-int WizardPages::reviewPageAfter(int id) const
+int WizardPages::skipToReviewPageId(int id) const
 {
     if (id < 0 || m_entries[id].section != StepSection::Plan)
         return -1;
@@ -107,11 +109,11 @@ int WizardPages::reviewPageAfter(int id) const
     return -1;
 }
 
-void WizardPages::createNextPage()
+void WizardPages::createFirstMissingPage()
 {
     const auto next = std::ranges::find(m_pages, nullptr);
     if (next != m_pages.end()) {
-        at(static_cast<int>(std::distance(m_pages.begin(), next)));
+        ensurePage(static_cast<int>(std::distance(m_pages.begin(), next)));
         return;
     }
     m_pageCreationTimer.stop();

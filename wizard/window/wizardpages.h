@@ -25,14 +25,14 @@ public:
     /// Returns the page ID of a step, or -1 if there is no such step.
     int pageIdForStep(const QString &stepId) const;
     /// Returns the page with this ID, creating it if necessary.
-    PlanPage *at(int id);
+    PlanPage *ensurePage(int id);
     /// Returns the page with this ID, or nullptr if it has not been created yet.
     PlanPage *existingPage(int id) const { return m_pages[id]; }
     /// Returns all pages in order, creating those that do not exist yet.
-    QList<PlanPage *> all();
+    QList<PlanPage *> ensureAllPages();
 
     /// Returns whether the page applies to the current plan. Next and Back skip other pages.
-    bool isPageNeeded(int id) { return at(id)->status().state != StepState::NotNeeded; }
+    bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
     /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
@@ -40,24 +40,24 @@ public:
     int pageIdForSetting(const QString &settingPath);
     /// Returns whether the user may go to page `id`. While the current page blocks navigation, no
     /// other page is reachable.
-    bool isReachable(int id) const;
+    bool isPageReachable(int id) const;
     /// Returns the ID of the next or previous page, skipping pages that do not apply to the plan.
     /// Returns -1 if there is no such page.
     int adjacentPageId(int id, bool forward);
     /// Returns the ID of the first review page if the Next button can skip straight to it from page
-    /// `id`. Returns -1 if a skipped page would have errors or warnings, or a password is missing.
-    int reviewPageAfter(int id) const;
+    /// `id`. Returns -1 if a page in between has errors or warnings, or if a password is missing.
+    int skipToReviewPageId(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.
-    void createRemainingPages() { m_pageCreationTimer.start(); }
+    void startCreatingRemainingPages() { m_pageCreationTimer.start(); }
 
 signals:
     void pageCreated(das::PlanPage *page);
-    /// Emitted once, when createRemainingPages() has finished.
+    /// Emitted once, when startCreatingRemainingPages() has finished.
     void allPagesCreated();
 
 private:
-    void createNextPage();
+    void createFirstMissingPage();
 
     QWizard &m_wizard;
     PlanSession &m_session;

@@ -16,14 +16,14 @@ const QString kLanguageKey = u"window/language"_s;
 
 } // namespace
 
-QString chosenLanguage()
+QString savedLanguageCode()
 {
     return QSettings().value(kLanguageKey).toString();
 }
 
-void useChosenLanguage()
+void applySavedLanguage()
 {
-    const QString chosen = chosenLanguage();
+    const QString chosen = savedLanguageCode();
     // Fall back to a supported language if this version of the program has no translation for the
     // saved language or the system language.
     useLanguage(bestSupportedLanguage(chosen.isEmpty() ? QLocale::system().uiLanguages()
@@ -50,7 +50,7 @@ void WizardWindow::setLanguage(const QString &code)
     if (m_wizard->isNavigationBlocked())
         return;
     QSettings().setValue(kLanguageKey, code);
-    useChosenLanguage();
+    applySavedLanguage();
     m_session.translateIssues();
     const QString step = m_wizard->currentStepId();
     const QByteArray geometry = m_wizard->saveGeometry();

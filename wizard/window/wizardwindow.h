@@ -12,9 +12,9 @@ class SetupWizard;
 
 /// Returns the code of the language that the user chose, or an empty string for the system
 /// language.
-QString chosenLanguage();
-/// Applies chosenLanguage() to the application's translations and layout direction.
-void useChosenLanguage();
+QString savedLanguageCode();
+/// Applies savedLanguageCode() to the application's translations and layout direction.
+void applySavedLanguage();
 
 /// Owns the SetupWizard of a session, and recreates it when the user chooses another language. The
 /// new window shows the same step and has the same geometry.
@@ -26,7 +26,8 @@ public:
     ~WizardWindow() override;
 
     SetupWizard &wizard() const { return *m_wizard; }
-    /// Saves the language and recreates the window. Does nothing while navigation is blocked.
+    /// Saves the language in QSettings and recreates the window. Does nothing while navigation is
+    /// blocked.
     void setLanguage(const QString &code);
 
 private:
