@@ -353,7 +353,7 @@ private slots:
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.goTo(u"topology"_s);
         window.goTo(u"write"_s);
-        window.page()->focusConnectionTest();
+        window.page()->focusConnectionTestButton();
         QCOMPARE(window.driver.step(), u"topology"_s);
         window.driver.click(u"nextReason"_s);
         QCOMPARE(QApplication::focusWidget(), window.driver.find(u"testAllButton"_s));

@@ -488,7 +488,8 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(columnOf(screen, Column::StateColumn).first(3),
                  (QStringList{u"40 tables"_s, u"empty"_s, u"missing"_s}));
-    QCOMPARE(tableOf(screen).index(0, Column::StateColumn).data(StateDelegate::IconRole), u"ok"_s);
+    QCOMPARE(tableOf(screen).index(0, Column::StateColumn).data(StateDelegate::IconNameRole),
+             u"ok"_s);
     QVERIFY(screen.find<QAbstractButton>("createDatabasesButton")->isVisible());
     QCOMPARE(screen.find<QAbstractButton>("createDatabasesButton")->text(),
              u"&Create 1 database..."_s);

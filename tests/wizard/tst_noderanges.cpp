@@ -55,7 +55,7 @@ void TestNodeRanges::range_expands_to_its_values()
 {
     QFETCH(QString, text);
     QFETCH(QStringList, values);
-    const auto expanded = expandRange(text);
+    const auto expanded = expandRangePatterns(text);
     QVERIFY2(expanded.has_value(), qPrintable(expanded ? QString() : expanded.error().message));
     QCOMPARE(*expanded, values);
 }
@@ -83,7 +83,7 @@ void TestNodeRanges::invalid_range_is_refused_with_its_position()
     QFETCH(QString, text);
     QFETCH(qsizetype, position);
     QFETCH(QString, part);
-    const auto expanded = expandRange(text);
+    const auto expanded = expandRangePatterns(text);
     QVERIFY(!expanded.has_value());
     QCOMPARE(expanded.error().message.section(u"at character "_s, 1).toInt(), position + 1);
     QVERIFY2(expanded.error().message.contains(part), qPrintable(expanded.error().message));

@@ -61,7 +61,7 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
     row("a node less", [](ClusterPlan &plan) { removeRows(plan, {3}); });
     row("gaps", [](ClusterPlan &plan) { removeRows(plan, {0, 2, 3, 6}); });
     row("all gone", [](ClusterPlan &plan) { plan.nodes.clear(); });
-    row("moved down", [](ClusterPlan &plan) { shiftRows(plan, {0, 1}, 1); });
+    row("moved down", [](ClusterPlan &plan) { moveRowsOneStep(plan, {0, 1}, 1); });
     row("moved far", [](ClusterPlan &plan) { plan.nodes.move(6, 0); });
     row("values", [](ClusterPlan &plan) { setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s); });
     row(
@@ -112,10 +112,10 @@ void TestNodeTableModel::rows_keep_their_identity_when_moved()
 void TestNodeTableModel::changing_one_value_emits_data_changed()
 {
     const QSignalSpy changes(m_model.get(), &QAbstractItemModel::dataChanged);
-    QVERIFY(m_model->setData(m_model->cell(2, NodeColumn::Offset), u"3"_s));
+    QVERIFY(m_model->setData(m_model->cell(2, NodeColumn::PortOffset), u"3"_s));
     QVERIFY(!changes.isEmpty());
     QCOMPARE(changes.first().first().toModelIndex().row(), 2);
-    QCOMPARE(m_model->cell(2, NodeColumn::Offset).data().toString(), u"3"_s);
+    QCOMPARE(m_model->cell(2, NodeColumn::PortOffset).data().toString(), u"3"_s);
 }
 
 void TestNodeTableModel::cells_accept_valid_values_and_reject_others()
@@ -127,7 +127,7 @@ void TestNodeTableModel::cells_accept_valid_values_and_reject_others()
     QCOMPARE(role.data(Qt::AccessibleTextRole).toString(), u"Analyzer of receiver1"_s);
     QCOMPARE(m_session->undoStack().undoText(), u"change of receiver1"_s);
     QVERIFY(!m_model->setData(m_model->cell(0, NodeColumn::Port), u"many"_s));
-    QVERIFY(!m_model->setData(m_model->cell(0, NodeColumn::Https), u"1"_s));
+    QVERIFY(!m_model->setData(m_model->cell(0, NodeColumn::HttpsPort), u"1"_s));
     QCOMPARE(m_session->undoStack().count(), 1);
 }
 
@@ -150,10 +150,10 @@ void TestNodeTableModel::issues_are_shown_in_their_cells()
 
 void TestNodeTableModel::https_port_is_computed_from_the_port_offset()
 {
-    const QModelIndex https = m_model->cell(2, NodeColumn::Https);
+    const QModelIndex https = m_model->cell(2, NodeColumn::HttpsPort);
     QCOMPARE(https.data().toString(), u"9443"_s);
     QVERIFY(!https.flags().testFlag(Qt::ItemIsEditable));
-    m_model->setData(m_model->cell(2, NodeColumn::Offset), u"2"_s);
+    m_model->setData(m_model->cell(2, NodeColumn::PortOffset), u"2"_s);
     QCOMPARE(https.data().toString(), u"9445"_s);
 }
 
@@ -196,7 +196,7 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells_data()
         {u"receiver1"_s, u"receiver3"_s, u"receiver2"_s});
     row("rows at the edge stay",
         [](ClusterPlan &p) {
-            shiftRows(p, {0, 2}, -1);
+            moveRowsOneStep(p, {0, 2}, -1);
         },
         Id, {u"receiver1"_s, u"analyzer1"_s, u"receiver2"_s});
 }

@@ -28,10 +28,10 @@ private slots:
 private:
     QList<PastedNode> paste(const QString &text, bool updatesExistingNodes = true)
     {
-        PastedTable paste = analysePaste(m_plan, parseClipboardCells(text));
+        PastedTable paste = detectPastedColumns(m_plan, parseClipboardCells(text));
         paste.updatesExistingNodes = paste.updatesExistingNodes && updatesExistingNodes;
         const QList<PastedNode> nodes =
-            previewPastedNodes(m_plan, profileById(m_plan.product), paste);
+            convertRowsToNodes(m_plan, profileById(m_plan.product), paste);
         applyPastedNodes(m_plan, nodes);
         return nodes;
     }
@@ -97,7 +97,7 @@ void TestPastedNodes::column_meanings_are_detected()
 {
     QFETCH(const QString, text);
     QStringList targets;
-    for (const PasteTarget &target : analysePaste(m_plan, parseClipboardCells(text)).targets)
+    for (const PasteTarget &target : detectPastedColumns(m_plan, parseClipboardCells(text)).targets)
         targets.append(pasteTargetTitle(target));
     QTEST(targets, "goals");
 }

@@ -168,7 +168,7 @@ public:
     }
     QString icon(int row, RolloutModel::Column column)
     {
-        return cell(row, column).data(StateDelegate::IconRole).toString();
+        return cell(row, column).data(StateDelegate::IconNameRole).toString();
     }
 
     QTemporaryDir m_folder;

@@ -143,7 +143,7 @@ private slots:
         StripWindow under(0);
         under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
         QVERIFY(under.strip->isVisible());
-        under.strip->setKeyPrefixes({u"nothing"_s});
+        under.strip->setSettingPathPrefixes({u"nothing"_s});
         QVERIFY(under.strip->isHidden());
     }
 
@@ -170,7 +170,8 @@ private slots:
         QCoreApplication::processEvents();
         QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
         const int height = under.strip->height();
-        under.strip->setKeyPrefixes({under.session.issuesForSettings({u"nodes"_s}).first().where});
+        under.strip->setSettingPathPrefixes(
+            {under.session.issuesForSettings({u"nodes"_s}).first().where});
         QCoreApplication::processEvents();
         QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
         QVERIFY(under.strip->height() < height);
@@ -183,7 +184,7 @@ private slots:
     void clicking_a_strip_row_activates_its_field()
     {
         StripWindow under(1);
-        QSignalSpy activated(under.strip, &IssueStrip::activated);
+        QSignalSpy activated(under.strip, &IssueStrip::issueActivated);
         const QList<Issue> issues = under.session.issuesForSettings({u"nodes"_s});
         QVERIFY(!issues.isEmpty());
         const QList<QWidget *> rows = under.strip->findChildren<QWidget *>();

@@ -34,7 +34,7 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelOpti
 {
     m_testButton->setToolTip(tr("Ctrl+T"));
     m_statusLabel->setObjectName(u"testConnectionStatus"_s);
-    m_statusLabel->setScale(0.9);
+    m_statusLabel->setFontScale(0.9);
     m_resultsView->setObjectName(u"testConnectionResults"_s);
     auto *layout = newLayout<QVBoxLayout>(this);
     auto *buttonLayout = newLayout<QHBoxLayout>();

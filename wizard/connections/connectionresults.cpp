@@ -59,14 +59,14 @@ void ConnectionResults::addRow()
     iconLayout->addWidget(row.icon);
     row.title->setFont(scaledFont(font(), 1, QFont::DemiBold));
     row.title->setContentsMargins(
-        directionalMargins(0, verticalMargin, grid.lines(1), verticalMargin));
+        marginsMirroredForRtl(0, verticalMargin, grid.lines(1), verticalMargin));
     for (SecondaryLabel *line : {row.title, row.duration})
         line->setWordWrap(false);
     row.text->setContentsMargins(0, verticalMargin, 0, verticalMargin);
     row.hint->setContentsMargins(0, 0, 0, verticalMargin);
     row.duration->setFont(scaledFont(font(), 0.9));
     row.duration->setContentsMargins(
-        directionalMargins(grid.lines(1.0 / 2), verticalMargin, 0, verticalMargin));
+        marginsMirroredForRtl(grid.lines(1.0 / 2), verticalMargin, 0, verticalMargin));
     row.fixButton->setAutoDefault(false);
     row.fixButton->setObjectName(u"connectionFix%1"_s.arg(m_rowWidgets.size()));
     m_grid->addWidget(row.iconContainer, gridRow, IconColumn, Qt::AlignTop);
@@ -110,7 +110,7 @@ void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &
     widgets.fixButton->setVisible(!row.fixLabel.isEmpty());
     widgets.duration->setText(row.duration);
     for (SecondaryLabel *text : {widgets.title, widgets.text})
-        text->setSecondary(row.isOutdated);
+        text->setUsesSecondaryColour(row.isOutdated);
 }
 
 } // namespace das

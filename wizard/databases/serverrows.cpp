@@ -123,9 +123,9 @@ void ServerRows::addServerRow()
     m_driverLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driverLabel, connectionPlanKey("driverJar"_L1));
-    row->showSettingIssuesAt(connectionPlanKey("driverClass"_L1), m_driverLabel);
+    row->showIssuesAtField(connectionPlanKey("driverClass"_L1), m_driverLabel);
     QPushButton *chooseButton =
-        row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
+        row->addButtonAtEnd(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     chooseButton->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
     m_driverLabel->setFocusProxy(chooseButton);
     connect(chooseButton, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
@@ -184,9 +184,9 @@ void ServerRows::addUrlRow()
              [this](ClusterPlan &plan) {
                  clearUrlMatchingFields(connectionNamed(plan, m_connectionName));
              }});
-    m_urlRow->showSettingIssuesAt(connectionPlanKey("urlOptions"_L1), url);
+    m_urlRow->showIssuesAtField(connectionPlanKey("urlOptions"_L1), url);
     QPushButton *hostAndPortButton =
-        m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
+        m_urlRow->addButtonAtEnd(tr("Use host and po&rt"), u"leaveUrlButton"_s);
     connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::switchToHostAndPortFields);
 }
 
@@ -198,13 +198,13 @@ void ServerRows::addCredentialRows()
         new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_userRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
-                        connectionPlanKey("password"_L1), kUserFieldChars);
+                        connectionPlanKey("password"_L1), kUserNameFieldChars);
     alignLabels(m_form,
                 {m_hostRow->fieldForKey(connectionPlanKey("port"_L1)), m_passwordFields[0]});
     m_passwordRow = m_form.addRow();
     m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
                             connectionPlanKey("password"_L1), kNameFieldChars);
-    m_passwordRow->addSecondaryText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
+    m_passwordRow->addSecondaryLabel(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 
 void ServerRows::addRememberPasswordRow()
@@ -214,7 +214,7 @@ void ServerRows::addRememberPasswordRow()
         new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
-    QLabel *passwordStorageLabel = row->addSecondaryText(u"passwordKeptLabel"_s);
+    QLabel *passwordStorageLabel = row->addSecondaryLabel(u"passwordKeptLabel"_s);
     const auto updateExplanation = [this, passwordStorageLabel] {
         passwordStorageLabel->setText(m_rememberPasswordCheckBox->explanation());
     };
@@ -229,7 +229,8 @@ void ServerRows::addUrlPreviewRow()
     m_urlPreview = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_urlPreview->setObjectName(u"databaseUrlLabel"_s);
     m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionPlanKey("urlOptions"_L1));
-    QPushButton *editUrlButton = m_urlPreviewRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);
+    QPushButton *editUrlButton =
+        m_urlPreviewRow->addButtonAtEnd(tr("Edit UR&L"), u"editUrlButton"_s);
     editUrlButton->setToolTip(tr("Add URL parameters, or paste a JDBC URL"));
     m_urlPreview->setFocusProxy(editUrlButton);
     connect(editUrlButton, &QPushButton::clicked, this, &ServerRows::editUrl);

@@ -79,7 +79,7 @@ void SqlView::copy()
 
 void SqlView::applyFont()
 {
-    m_sqlTextEdit->setFont(fixedFont());
+    m_sqlTextEdit->setFont(monospaceFont());
 }
 
 } // namespace das

@@ -56,7 +56,7 @@ QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
             item->setToolTip(file.file.path);
         }
     }
-    keepItemViewPaletteApplied(*files);
+    usePaleSelectionColour(*files);
     QObject::connect(files, &QListWidget::currentRowChanged, diff, [diff, shown](int row) {
         const auto &[home, file] = shown[row];
         showRestoredFile(*diff, home, file);

@@ -121,7 +121,7 @@ QString DeployPage::helpText() const
               "you can read them.");
 }
 
-void DeployPage::focusConnectionTest()
+void DeployPage::focusConnectionTestButton()
 {
     emit stepRequested(u"topology"_s); // where all of them can be tested
 }

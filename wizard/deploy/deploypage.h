@@ -31,7 +31,7 @@ public:
     StepStatus status() const override;
     QString reasonNotReady() const override;
     QString helpText() const override;
-    void focusConnectionTest() override;
+    void focusConnectionTestButton() override;
     bool blocksNavigation() const override;
     /// Next does the deed first; once it is done it goes on. On the Backups tab it only leads to
     /// the Deploy tab.

@@ -26,7 +26,7 @@ QLabel *newHeadline(const QString &objectName)
 } // namespace
 
 DeployPanel::DeployPanel(QWidget *parent)
-    : Panel(parent, Surface::Choice),
+    : Panel(parent, Background::ThemeDependent),
       m_stack(new QStackedWidget)
 {
     auto *layout = new QVBoxLayout(this);

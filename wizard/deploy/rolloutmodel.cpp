@@ -89,7 +89,7 @@ QVariant RolloutModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const QVariant icon = RowsModel::data(index, StateDelegate::IconRole);
+    const QVariant icon = RowsModel::data(index, StateDelegate::IconNameRole);
     if (role == Qt::AccessibleTextRole && icon.isValid())
         return wordOf(icon.toString());
     if (role == Qt::BackgroundRole && rows()[index.row()].hasFailed)

@@ -117,11 +117,11 @@ void DeploymentSyncPage::addRepositoryRows()
     m_svnWidgets.append(row);
 
     row = m_form->addRow();
-    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserFieldChars});
+    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserNameFieldChars});
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
-                  u"svn/password"_s, kUserFieldChars);
-    addRememberCheck(*row, session(), kSvnPasswordName, u"svnRememberCheck"_s);
+                  u"svn/password"_s, kUserNameFieldChars);
+    addRememberPasswordBox(*row, session(), kSvnPasswordName, u"svnRememberCheck"_s);
     m_svnWidgets.append(row);
 }
 
@@ -139,7 +139,7 @@ void DeploymentSyncPage::addJarRow()
                       m_svnLibraryList->setPaths(plan.deploymentSync.clientJars);
                   });
     row->setExplanation(tr("Without them, nothing is synchronized."));
-    connect(m_svnLibraryList, &PathList::addRequested, this,
+    connect(m_svnLibraryList, &PathList::addPathRequested, this,
             &DeploymentSyncPage::addSvnClientLibrary);
     connect(m_svnLibraryList, &PathList::pathsRemoved, this,
             [this](const QStringList &remainingJars) {
@@ -156,7 +156,7 @@ void DeploymentSyncPage::addSvnCommitNodeRow()
     FormRow *row = m_form->addRow();
     row->addComboBox({.fieldKey = kSvnCommitNodeKey,
                       .objectName = u"committerBox"_s,
-                      .width = kUserFieldChars,
+                      .width = kUserNameFieldChars,
                       .choices = svnCommitNodeCandidates,
                       .read =
                           [](const ClusterPlan &plan) {

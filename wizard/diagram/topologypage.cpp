@@ -105,7 +105,7 @@ void TopologyPage::testConnections()
         emit goToFieldRequested(planKeyForPassword(missing.first()));
 }
 
-void TopologyPage::focusConnectionTest()
+void TopologyPage::focusConnectionTestButton()
 {
     m_tools->focusTestAll();
 }

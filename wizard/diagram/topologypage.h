@@ -26,7 +26,7 @@ public:
     StepStatus status() const override;
     QString helpText() const override;
     void testConnections() override;
-    void focusConnectionTest() override;
+    void focusConnectionTestButton() override;
 
 protected:
     void load(const ClusterPlan &plan) override;

@@ -51,7 +51,7 @@ TopologyTableView::TopologyTableView(QWidget *parent)
         if (const QString id = boxIdAt(index); !id.isEmpty())
             emit boxActivated(id);
     });
-    keepItemViewPaletteApplied(*this);
+    usePaleSelectionColour(*this);
 }
 
 void TopologyTableView::setRows(const QList<TopologyRow> &rows)

@@ -93,7 +93,7 @@ void EventStorePage::load(const ClusterPlan &plan)
         settingPaths.append(u"eventStore"_s);
     else if (!hasHdfs)
         settingPaths.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
-    m_issueStrip->setKeyPrefixes(settingPaths);
+    m_issueStrip->setSettingPathPrefixes(settingPaths);
     m_form->load(plan);
 }
 

@@ -37,7 +37,7 @@ HostsPanel::HostsPanel(PlanSession &session)
     auto *layout = newLayout<QVBoxLayout>(this);
     layout->addWidget(makeHeading());
     m_table->setAccessibleName(tr("Host names"));
-    m_table->setMinimumColumnWidths({22, 19.5, 20});
+    m_table->setMinColumnChars({22, 19.5, 20});
     m_table->setModel(m_model);
     layout->addWidget(m_table);
     layout->addWidget(makeButtons());

@@ -48,8 +48,8 @@ QString withBidiIsolates(const QString &text)
 {
     if (!QApplication::isRightToLeft() || text.isEmpty())
         return text;
-    const QString isolatedMatchTemplate = u"\u2066\\1\u2069"_s;
-    static const QRegularExpression leftToRightOnlyPattern(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
+    const QString wrapInIsolatesReplacement = u"\u2066\\1\u2069"_s;
+    static const QRegularExpression noRtlLettersPattern(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
     // Matches a piece of left-to-right text, such as "/dfs/data" or "+25", inside a right-to-left
     // sentence. Trailing punctuation and enclosing brackets belong to the sentence and are not
     // matched.
@@ -57,15 +57,16 @@ QString withBidiIsolates(const QString &text)
         u"([-+\u2212/~.&$<{]*[A-Za-z0-9]"
         "(?:(?:[!-'*+/0-9<-~\u2212 -]|[.,:;](?! [^0-9])|\\([!-'*-~ ]*\\))*"
         "(?:[A-Za-z0-9/%}>*+]|\\([!-'*-~ ]*\\)))?)"_s);
-    // Remove the Unicode bidi isolates that the translation already contains. If "7611" and
-    // "Thrift" were isolated separately, right-to-left text would show them as "Thrift 7611".
+    // Remove the direction marks (bidi isolates) that the translation already contains, so that a
+    // phrase such as "7611 Thrift" is wrapped as a whole. If each word were wrapped on its own,
+    // right-to-left text would show "Thrift 7611".
     static const QRegularExpression bidiIsolatePattern(u"[\u2066-\u2069]"_s);
-    const QString textWithoutIsolates = QString(text).remove(bidiIsolatePattern);
-    return QString(textWithoutIsolates)
-        .replace(leftToRightOnlyPattern.match(textWithoutIsolates).hasMatch()
-                     ? leftToRightOnlyPattern
+    const QString textWithoutDirectionMarks = QString(text).remove(bidiIsolatePattern);
+    return QString(textWithoutDirectionMarks)
+        .replace(noRtlLettersPattern.match(textWithoutDirectionMarks).hasMatch()
+                     ? noRtlLettersPattern
                      : leftToRightPhrasePattern,
-                 isolatedMatchTemplate);
+                 wrapInIsolatesReplacement);
 }
 
 AppStyle::AppStyle(const QString &baseStyleName)
@@ -107,7 +108,7 @@ int AppStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidge
     return QProxyStyle::styleHint(hint, option, widget, result);
 }
 
-bool AppStyle::needsLighterOutline(const QStyleOption *option) const
+bool AppStyle::isOutlineTooDark(const QStyleOption *option) const
 {
     return option != nullptr && isDark(option->palette) && baseStyle()->name() == "fusion"_L1;
 }
@@ -129,11 +130,11 @@ void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *optio
     const bool isLineEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
     const bool isCheckOrRadioIndicator =
         element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
-    if (isLineEdit && frame != nullptr && needsLighterOutline(option)) {
+    if (isLineEdit && frame != nullptr && isOutlineTooDark(option)) {
         const QStyleOptionFrame outlinedFrameOption = withVisibleOutline(*frame);
         return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
     }
-    if (isCheckOrRadioIndicator && button != nullptr && needsLighterOutline(option)) {
+    if (isCheckOrRadioIndicator && button != nullptr && isOutlineTooDark(option)) {
         const QStyleOptionButton outlinedFrameOption = withVisibleOutline(*button);
         return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
     }
@@ -154,10 +155,10 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
         return QProxyStyle::drawControl(element, &outlinedFrameOption, painter, widget);
     }
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    m_isDrawingRtlIconButton = element == CE_PushButtonLabel && button != nullptr &&
-                               !button->icon.isNull() && button->direction == Qt::RightToLeft;
+    m_isDrawingRtlButtonLabel = element == CE_PushButtonLabel && button != nullptr &&
+                                !button->icon.isNull() && button->direction == Qt::RightToLeft;
     QProxyStyle::drawControl(element, option, painter, widget);
-    m_isDrawingRtlIconButton = false;
+    m_isDrawingRtlButtonLabel = false;
     if (element == CE_ShapedFrame && needsFocusFrame(option) &&
         qobject_cast<const QAbstractScrollArea *>(widget) != nullptr)
         drawFocusFrame(painter, *option, 0);
@@ -169,7 +170,7 @@ void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
                             const QPalette &palette, bool isEnabled, const QString &text,
                             QPalette::ColorRole role) const
 {
-    if (m_isDrawingRtlIconButton)
+    if (m_isDrawingRtlButtonLabel)
         flags = (flags & ~Qt::AlignLeft) | Qt::AlignRight | Qt::AlignAbsolute;
     const QString displayText = withBidiIsolates(text);
     if ((flags & Qt::TextForceLeftToRight) != 0 && displayText.isRightToLeft()) {
@@ -185,7 +186,7 @@ void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComp
                                   QPainter *painter, const QWidget *widget) const
 {
     const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
-    if (control == CC_SpinBox && spinBox != nullptr && needsLighterOutline(option)) {
+    if (control == CC_SpinBox && spinBox != nullptr && isOutlineTooDark(option)) {
         const QStyleOptionSpinBox outlinedFrameOption = withVisibleOutline(*spinBox);
         return QProxyStyle::drawComplexControl(control, &outlinedFrameOption, painter, widget);
     }

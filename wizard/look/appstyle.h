@@ -43,11 +43,12 @@ public:
                             QPainter *painter, const QWidget *widget) const override;
 
 private:
-    bool needsLighterOutline(const QStyleOption *option) const;
+    bool isOutlineTooDark(const QStyleOption *option) const;
     bool needsFocusFrame(const QStyleOption *option) const;
 
     /// True while drawControl() draws the label of a right-to-left push button that has an icon.
-    mutable bool m_isDrawingRtlIconButton = false;
+    /// drawItemText() then places the text next to the icon.
+    mutable bool m_isDrawingRtlButtonLabel = false;
 };
 
 } // namespace das

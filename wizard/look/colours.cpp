@@ -13,10 +13,10 @@ QColor colourForTheme(const QPalette &palette, QRgb light, QRgb dark)
 
 } // namespace
 
-QColor mixColours(const QColor &from, const QColor &to, qreal ratio)
+QColor mixColours(const QColor &from, const QColor &to, qreal fractionOfTo)
 {
-    const auto mixChannel = [ratio](int start, int end) {
-        return qRound(start + (end - start) * ratio);
+    const auto mixChannel = [fractionOfTo](int start, int end) {
+        return qRound(start + (end - start) * fractionOfTo);
     };
     return {mixChannel(from.red(), to.red()), mixChannel(from.green(), to.green()),
             mixChannel(from.blue(), to.blue())};
@@ -47,7 +47,7 @@ QColor selectionTint(const QPalette &palette)
                       isDark(palette) ? 0.30 : 0.16);
 }
 
-QColor hoverTint(const QPalette &palette)
+QColor hoverBackgroundColour(const QPalette &palette)
 {
     return mixColours(palette.color(QPalette::Active, QPalette::Base),
                       palette.color(QPalette::Active, QPalette::Text), 0.05);

@@ -26,7 +26,7 @@ int Grid::chars(qreal count) const
     return qRound(m_charWidth * count);
 }
 
-QMargins directionalMargins(int start, int top, int end, int bottom)
+QMargins marginsMirroredForRtl(int start, int top, int end, int bottom)
 {
     return QGuiApplication::isLeftToRight() ? QMargins(start, top, end, bottom)
                                             : QMargins(end, top, start, bottom);
@@ -42,7 +42,7 @@ QFont scaledFont(QFont font, qreal factor, QFont::Weight weight)
     return font;
 }
 
-QFont fixedFont()
+QFont monospaceFont()
 {
     return scaledFont(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95);
 }

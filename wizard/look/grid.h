@@ -26,12 +26,12 @@ private:
 
 /// Returns QMargins(start, top, end, bottom), with `start` and `end` swapped in a right-to-left
 /// language. The swap is needed because Qt does not mirror a layout's margins.
-QMargins directionalMargins(int start, int top, int end, int bottom);
+QMargins marginsMirroredForRtl(int start, int top, int end, int bottom);
 
 /// Returns `font` with its size multiplied by `factor` and its weight set to `weight`.
 QFont scaledFont(QFont font, qreal factor, QFont::Weight weight = QFont::Normal);
 
 /// Returns the monospace font used for commands, SQL and file contents.
-QFont fixedFont();
+QFont monospaceFont();
 
 } // namespace das

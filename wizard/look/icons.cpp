@@ -32,13 +32,13 @@ bool needsRtlMirroring(const QString &name)
            (name == "chevronright"_L1 || name == "undo"_L1 || name == "redo"_L1);
 }
 
-QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &symbolColour,
+QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &innerSymbolColour,
                    QSize pixelSize)
 {
     QPixmap pixmap(pixelSize);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
-    QSvgRenderer(iconSvg(name, colour, symbolColour)).render(&painter);
+    QSvgRenderer(iconSvg(name, colour, innerSymbolColour)).render(&painter);
     painter.end();
     return needsRtlMirroring(name) ? pixmap.transformed(QTransform::fromScale(-1, 1)) : pixmap;
 }
@@ -82,11 +82,11 @@ QIcon icon(const QString &name)
     return QIcon(new PaletteIconEngine(name));
 }
 
-QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &symbolColour)
+QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &innerSymbolColour)
 {
     QByteArray svg = readIconSvg(name);
     Q_ASSERT_X(!svg.isEmpty(), "icon", qPrintable(name));
-    svg.replace("#ffffff", symbolColour.name().toLatin1());
+    svg.replace("#ffffff", innerSymbolColour.name().toLatin1());
     svg.replace("currentColor", colour.name().toLatin1());
     return svg;
 }
@@ -96,18 +96,18 @@ QString iconNameOf(Severity severity)
     return severityName(severity);
 }
 
-QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symbolColour,
+QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &innerSymbolColour,
                    QSize size, qreal devicePixelRatio)
 {
     const QSize pixelSize = (QSizeF(size) * devicePixelRatio).toSize();
     const QString pixmapCacheKey =
-        u"das/%1/%2/%3/%4x%5/%6"_s.arg(name, colour.name(), symbolColour.name())
+        u"das/%1/%2/%3/%4x%5/%6"_s.arg(name, colour.name(), innerSymbolColour.name())
             .arg(pixelSize.width())
             .arg(pixelSize.height())
             .arg(needsRtlMirroring(name));
     QPixmap pixmap;
     if (!QPixmapCache::find(pixmapCacheKey, &pixmap)) {
-        pixmap = renderIcon(name, colour, symbolColour, pixelSize);
+        pixmap = renderIcon(name, colour, innerSymbolColour, pixelSize);
         QPixmapCache::insert(pixmapCacheKey, pixmap);
     }
     pixmap.setDevicePixelRatio(devicePixelRatio);

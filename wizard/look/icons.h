@@ -14,13 +14,13 @@ QIcon icon(const QString &name);
 /// Returns the icon name for `severity`: "error", "warning" or "hint".
 QString iconNameOf(Severity severity);
 
-/// Returns the SVG source of the icon in the given colours, for vector output. This function can be
-/// called from any thread.
-QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &symbolColour);
+/// Returns the SVG source of the icon `name`, drawn in `colour`. `innerSymbolColour` replaces the
+/// white parts, such as a check mark. This function can be called from any thread.
+QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &innerSymbolColour);
 
-/// Renders the icon `name` in `colour` and caches the pixmap. `symbolColour` replaces the white
-/// parts of the SVG file, such as a check mark. `size` is in device-independent pixels.
-QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symbolColour,
+/// Renders the icon `name` in `colour` and caches the pixmap. `innerSymbolColour` replaces the
+/// white parts of the SVG file, such as a check mark. `size` is in device-independent pixels.
+QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &innerSymbolColour,
                    QSize size, qreal devicePixelRatio);
 
 /// Returns the colour in which the icon `name` is drawn when enabled. State icons such as "ok" and

@@ -32,7 +32,7 @@ QList<RowColumn<RangeRow>> rangeColumns()
 {
     QList<RowColumn<RangeRow>> columns;
     for (const NodeColumn column :
-         {NodeColumn::Id, NodeColumn::Address, NodeColumn::Port, NodeColumn::Offset})
+         {NodeColumn::Id, NodeColumn::Address, NodeColumn::Port, NodeColumn::PortOffset})
         columns.append({columnTitle(column),
                         [column](const RangeRow &row) { return cellText(row.first, column); }});
     columns.append({AddRangePopover::tr("Note"),
@@ -152,7 +152,7 @@ QLayout *AddRangePopover::buildFooter()
 
 void AddRangePopover::refresh()
 {
-    RangeRequest request;
+    NewNodesRequest request;
     for (qsizetype i = 0; i < m_roles.size(); ++i)
         request.roles.setFlag(allRoles()[i], m_roles[i]->isChecked());
     QStringList problems{readField(*m_addresses, request.addresses),
@@ -162,7 +162,7 @@ void AddRangePopover::refresh()
     const QString problem = problems.isEmpty() ? mismatch(request) : problems.first();
     m_nodes.clear();
     if (problem.isEmpty())
-        m_nodes = createNodesForRange(m_session.plan(), m_session.profile(), request);
+        m_nodes = createRequestedNodes(m_session.plan(), m_session.profile(), request);
     showNodes();
     say(problem);
     const auto count = static_cast<int>(m_nodes.size());
@@ -172,7 +172,7 @@ void AddRangePopover::refresh()
 
 QString AddRangePopover::readField(QLineEdit &field, QStringList &values)
 {
-    const Result<QStringList> expandedValues = expandRange(field.text());
+    const Result<QStringList> expandedValues = expandRangePatterns(field.text());
     values = expandedValues.value_or(QStringList());
     const QString problem = expandedValues ? QString() : expandedValues.error().message;
     QAction *error = field.actions().constFirst();
@@ -183,7 +183,7 @@ QString AddRangePopover::readField(QLineEdit &field, QStringList &values)
 }
 
 /// Each field gives one value for a node; one name counts up, one address is one machine for all.
-QString AddRangePopover::mismatch(const RangeRequest &request)
+QString AddRangePopover::mismatch(const NewNodesRequest &request)
 {
     const qsizetype count =
         std::max({request.addresses.size(), request.names.size(), request.hostNames.size()});

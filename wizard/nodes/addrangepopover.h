@@ -47,7 +47,7 @@ private:
     void refresh();
     /// Returns what is wrong with the text of the field; empty: nothing.
     static QString readField(QLineEdit &field, QStringList &values);
-    static QString mismatch(const RangeRequest &request);
+    static QString mismatch(const NewNodesRequest &request);
     void showNodes();
     void say(const QString &problem);
 

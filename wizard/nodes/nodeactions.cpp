@@ -40,8 +40,8 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
                                  [this] { paste(); }))
 {
     m_addByRangeAction->setObjectName(u"addByRange"_s);
-    // Tool buttons display QAction::iconText(), which by default omits the "&" mnemonic and the
-    // trailing "...". Set the icon text explicitly to keep both.
+    // Show the full text on the tool buttons, including the "&" mnemonic and the trailing "...".
+    // Tool buttons display QAction::iconText(), which omits these unless it is set explicitly.
     for (QAction *textAction : {m_addNodeAction, m_addByRangeAction})
         textAction->setIconText(textAction->text());
     createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
@@ -50,8 +50,8 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
     connect(table.nodeDelegate(), &NodeDelegate::roleToggled, this, &NodeActions::toggleRole);
     connect(&table, &NodeTable::rowDragged, this, &NodeActions::moveRow);
     connect(table.selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &NodeActions::updateEnabledState);
-    updateEnabledState();
+            &NodeActions::updateActionsEnabled);
+    updateActionsEnabled();
 }
 
 QAction *NodeActions::createAction(const QString &text, const QString &iconName,
@@ -71,7 +71,7 @@ QAction *NodeActions::createAction(const QString &text, const QString &iconName,
     return action;
 }
 
-void NodeActions::updateEnabledState()
+void NodeActions::updateActionsEnabled()
 {
     const QList<int> rows = m_table.selectedRows();
     const auto count = static_cast<int>(rows.size());
@@ -130,7 +130,7 @@ void NodeActions::removeSelectedNodes()
                      [&rows](ClusterPlan &plan) { removeRows(plan, rows); });
     if (m_model.rowCount() > 0)
         m_table.selectRows({std::min(rows.first(), m_model.rowCount() - 1)});
-    updateEnabledState();
+    updateActionsEnabled();
 }
 
 void NodeActions::moveSelectedNodes(int direction)
@@ -141,10 +141,10 @@ void NodeActions::moveSelectedNodes(int direction)
     const auto count = static_cast<int>(rows.size());
     m_session.update(count == 1 ? tr("move %1").arg(m_session.plan().nodes[rows.first()].id)
                                 : tr("move %n nodes", nullptr, count),
-                     [&](ClusterPlan &plan) { shiftRows(plan, rows, direction); });
+                     [&](ClusterPlan &plan) { moveRowsOneStep(plan, rows, direction); });
     // The selection has moved with the rows, so scroll to keep it visible.
     m_table.scrollTo(m_table.currentIndex());
-    updateEnabledState();
+    updateActionsEnabled();
 }
 
 void NodeActions::moveRow(int from, int to)
@@ -154,13 +154,13 @@ void NodeActions::moveRow(int from, int to)
     m_table.selectRows({to});
 }
 
-void NodeActions::fillDown(bool copyWithoutIncrement)
+void NodeActions::fillDown(bool repeatsFirstValue)
 {
     const QList<int> rows = m_table.selectedRows();
     const NodeColumn column = m_table.currentColumn();
     if (rows.size() > 1)
         m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
-            das::fillDown(plan, rows, column, copyWithoutIncrement);
+            das::fillDown(plan, rows, column, repeatsFirstValue);
         });
 }
 
@@ -195,7 +195,7 @@ void NodeActions::copy()
 void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text)
 {
     const QList<int> rows = rowsAffectedByEdit(row);
-    m_session.update(undoTextFor(rows),
+    m_session.update(undoTextForEdit(rows),
                      [&](ClusterPlan &plan) { setCells(plan, rows, column, text); });
 }
 
@@ -206,7 +206,7 @@ void NodeActions::toggleRole(int row, NodeColumn column)
         return;
     const QList<int> rows = rowsAffectedByEdit(row);
     const bool shouldEnableRole = !m_session.plan().nodes[row].roles.testFlag(*role);
-    m_session.update(undoTextFor(rows),
+    m_session.update(undoTextForEdit(rows),
                      [&](ClusterPlan &plan) { setRole(plan, rows, *role, shouldEnableRole); });
 }
 
@@ -216,7 +216,7 @@ QList<int> NodeActions::rowsAffectedByEdit(int row) const
     return rows.contains(row) ? rows : QList<int>{row};
 }
 
-QString NodeActions::undoTextFor(const QList<int> &rows) const
+QString NodeActions::undoTextForEdit(const QList<int> &rows) const
 {
     return rows.size() == 1 ? tr("change of %1").arg(m_session.plan().nodes[rows.first()].id)
                             : tr("change of %n nodes", nullptr, static_cast<int>(rows.size()));

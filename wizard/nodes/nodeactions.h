@@ -25,7 +25,7 @@ public:
     QAction *addNodeAction() const { return m_addNodeAction; }
     QAction *addByRangeAction() const { return m_addByRangeAction; }
     /// Returns the actions that work on the selected rows: duplicate, remove, move up and down.
-    QList<QAction *> selectedRowActions() const
+    QList<QAction *> actionsOnSelectedRows() const
     {
         return {m_duplicateAction, m_removeAction, m_moveUpAction, m_moveDownAction};
     }
@@ -35,16 +35,15 @@ public:
     /// Appends `nodes` to the plan and selects their rows.
     void addNodes(const QList<NodePlan> &nodes);
     /// Fills the current column downwards through the selected rows, as a spreadsheet does: "das1"
-    /// continues as "das2", "das3". If `copyWithoutIncrement` is true, every row gets the first
+    /// continues as "das2", "das3". If `repeatsFirstValue` is true, every row gets the first
     /// value.
-    void fillDown(bool copyWithoutIncrement);
+    void fillDown(bool repeatsFirstValue);
     void applyPastedNodes(const QList<PastedNode> &nodes);
-    void updateEnabledState();
+    void updateActionsEnabled();
 
 signals:
-    /// Emitted when the pasted text cannot go straight into the current cell, because it has
-    /// several cells or is invalid there. The connected slot shows a preview before the plan
-    /// changes.
+    /// Emitted when the pasted text has several cells or is invalid for the current cell. The plan
+    /// is still unchanged; NodesPage responds by showing a preview of `cells`.
     void rowsPasted(const QList<QStringList> &cells);
 
 private:
@@ -63,7 +62,7 @@ private:
     /// Returns the rows to which an edit in `row` applies: all selected rows if `row` is selected,
     /// otherwise only `row`.
     QList<int> rowsAffectedByEdit(int row) const;
-    QString undoTextFor(const QList<int> &rows) const;
+    QString undoTextForEdit(const QList<int> &rows) const;
 
     PlanSession &m_session;
     NodeTableModel &m_model;

@@ -15,7 +15,7 @@ struct ColumnInfo {
     /// HTTPS port column, because that port is computed and not stored.
     QLatin1StringView key;
     /// A typical long value, used to size the column.
-    const char *sampleText = "";
+    const char *widthSampleText = "";
     /// The untranslated column header. If null, the column uses the label and help text that
     /// model/plan/settings.cpp defines for `key`.
     const char *title = nullptr;
@@ -103,7 +103,7 @@ QList<NodeColumn> columnsInSet(NodeColumnSet columnSet)
     using enum NodeColumn;
     if (columnSet == NodeColumnSet::NamesAndFolders)
         return {Id, HostName, ManagementHostName, Database, Home, HeapSize, TemplateNodeId};
-    return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, Offset, Https};
+    return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, PortOffset, HttpsPort};
 }
 
 QString columnTitle(NodeColumn column)
@@ -117,14 +117,14 @@ QString columnHelp(NodeColumn column)
     return Text::tr(setting == nullptr ? columnInfo(column).help : setting->help);
 }
 
-QString columnKey(NodeColumn column)
+QString planFileKey(NodeColumn column)
 {
     return columnInfo(column).key;
 }
 
-QString columnSampleText(NodeColumn column)
+QString columnWidthSample(NodeColumn column)
 {
-    return QLatin1StringView(columnInfo(column).sampleText);
+    return QLatin1StringView(columnInfo(column).widthSampleText);
 }
 
 std::optional<NodeColumn> columnNamed(QStringView name)
@@ -132,14 +132,14 @@ std::optional<NodeColumn> columnNamed(QStringView name)
     const QString trimmedName = name.trimmed().toString();
     if (trimmedName.isEmpty())
         return std::nullopt;
-    const auto matchesName = [&trimmedName](const QString &text) {
+    const auto equalsRequestedName = [&trimmedName](const QString &text) {
         return trimmedName.compare(text, Qt::CaseInsensitive) == 0;
     };
     for (int i = 0; i < kNodeColumnCount; ++i) {
         const auto column = static_cast<NodeColumn>(i);
-        if (matchesName(columnTitle(column)) ||
-            matchesName(QLatin1StringView(englishTitle(column))) ||
-            (!roleOf(column) && matchesName(columnKey(column))))
+        if (equalsRequestedName(columnTitle(column)) ||
+            equalsRequestedName(QLatin1StringView(englishTitle(column))) ||
+            (!roleOf(column) && equalsRequestedName(planFileKey(column))))
             return column;
     }
     return std::nullopt;
@@ -152,7 +152,7 @@ std::optional<Role> roleOf(NodeColumn column)
 
 bool isNumberColumn(NodeColumn column)
 {
-    return cellValue({}, column).typeId() == QMetaType::Int || column == NodeColumn::Https;
+    return cellValue({}, column).typeId() == QMetaType::Int || column == NodeColumn::HttpsPort;
 }
 
 bool isNameOrPathColumn(NodeColumn column)

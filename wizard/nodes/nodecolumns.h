@@ -21,8 +21,8 @@ enum class NodeColumn : quint8 {
     Dashboard,
     Address,
     Port,
-    Offset,
-    Https,
+    PortOffset,
+    HttpsPort,
     HostName,
     ManagementHostName,
     Database,
@@ -46,13 +46,13 @@ QString columnTitle(NodeColumn column);
 QString columnHelp(NodeColumn column);
 /// Returns the key under which the plan file stores the column's value, such as "port" or "roles".
 /// Returns an empty string for the HTTPS port column, which is not stored.
-QString columnKey(NodeColumn column);
+QString planFileKey(NodeColumn column);
 /// Returns a typical long value that is used to size the column, or an empty string if the title
 /// determines the width.
-QString columnSampleText(NodeColumn column);
-/// Returns the column called `name`, or std::nullopt if there is none. Ignoring case, `name` may be
-/// the translated title, the English title or a key of the plan file such as "portOffset". The key
-/// "roles" matches no column, because four columns share it.
+QString columnWidthSample(NodeColumn column);
+/// Returns the column called `name`, or std::nullopt if there is none. `name` may be the translated
+/// title, the English title or a key of the plan file such as "portOffset", in any letter case. The
+/// key "roles" matches no column, because four columns share it.
 std::optional<NodeColumn> columnNamed(QStringView name);
 /// Returns the role that the column's check box represents, or std::nullopt for other columns.
 std::optional<Role> roleOf(NodeColumn column);
@@ -60,8 +60,8 @@ bool isNumberColumn(NodeColumn column);
 /// Returns true if the column holds a node ID, a host name, a database name or a folder.
 bool isNameOrPathColumn(NodeColumn column);
 
-/// Returns the text of the cell for `node` in `column`. A checked role check box yields "yes". An
-/// unchecked box and the computed HTTPS port yield an empty string.
+/// Returns the text of the cell for `node` in `column`. A role column yields "yes" or an empty
+/// string. The HTTPS port column yields an empty string, because NodePlan does not store that port.
 QString cellText(const NodePlan &node, NodeColumn column);
 /// Parses `text` and stores the value in `node`. Returns std::nullopt on success. If the text is
 /// invalid or the column is read-only, returns an error message and leaves `node` unchanged.

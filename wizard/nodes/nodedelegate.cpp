@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kFocusFrameWidth = 2;
 /// The check mark is drawn on a 16 x 16 grid, like the one in resources/icons/ok.svg.
-constexpr qreal kCheckMarkGridSize = 16;
+constexpr qreal kCheckMarkViewBoxSize = 16;
 
 std::optional<Severity> severityOf(const QModelIndex &index)
 {
@@ -70,9 +70,9 @@ QRect paintIssueIcon(QPainter *painter, const QStyleOptionViewItem &option, Seve
 void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn column,
                const QRect &rect)
 {
-    const bool isComputedColumn = column == NodeColumn::Https;
+    const bool isReadOnlyColumn = column == NodeColumn::HttpsPort;
     painter->setFont(option.font);
-    painter->setPen(isComputedColumn ? secondaryTextColour(option.palette, QPalette::Base)
+    painter->setPen(isReadOnlyColumn ? secondaryTextColour(option.palette, QPalette::Base)
                                      : option.palette.color(QPalette::Text));
     const Qt::TextElideMode elideMode =
         column == NodeColumn::Home ? Qt::ElideMiddle : Qt::ElideRight;
@@ -107,14 +107,14 @@ void paintRoleCheckBox(QPainter *painter, const QStyleOptionViewItem &option, Ro
     QPainterPath checkMarkPath;
     const auto checkMarkPoint = [&checkBoxRect](qreal x, qreal y) {
         return checkBoxRect.topLeft() +
-               QPointF(x * checkBoxRect.width(), y * checkBoxRect.height()) / kCheckMarkGridSize;
+               QPointF(x * checkBoxRect.width(), y * checkBoxRect.height()) / kCheckMarkViewBoxSize;
     };
     checkMarkPath.moveTo(checkMarkPoint(3.7, 8.3));
     checkMarkPath.lineTo(checkMarkPoint(6.6, 11.2));
     checkMarkPath.lineTo(checkMarkPoint(12.3, 5.2));
     painter->setBrush(Qt::NoBrush);
-    painter->setPen(QPen(baseColour, checkBoxRect.width() / kCheckMarkGridSize * 2, Qt::SolidLine,
-                         Qt::RoundCap, Qt::RoundJoin));
+    painter->setPen(QPen(baseColour, checkBoxRect.width() / kCheckMarkViewBoxSize * 2,
+                         Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter->drawPath(checkMarkPath);
 }
 
@@ -137,8 +137,8 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const int margin = Grid(cellOption.font).lines(1.0 / 3) + 1;
     QRect rect = cellOption.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    // All four role columns report the same issue, so draw the issue icon only in the last of them,
-    // the Dashboard column.
+    // An issue with a node's roles belongs to all four role columns. Draw its icon only once, in
+    // the last role column (Dashboard).
     const std::optional<Role> role = roleOf(column);
     if (severity && (!role || column == NodeColumn::Dashboard))
         rect = paintIssueIcon(painter, cellOption, *severity, rect);
@@ -215,7 +215,7 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
         break;
     }
     case QEvent::MouseButtonDblClick:
-        return true; // A double click already toggles the check box through its releases.
+        return true; // Ignore it: each of the two mouse releases already toggles the check box.
     case QEvent::KeyPress:
         if (static_cast<const QKeyEvent *>(event)->key() != Qt::Key_Space)
             return false;

@@ -23,7 +23,7 @@ void renameNode(ClusterPlan &plan, int row, const QString &id)
 }
 
 /// Gives the nodes in `rows` consecutive IDs, such as "das1", "das2", "das3" if `firstId` is
-/// "das1". After the first ID, an ID that another node already has is skipped.
+/// "das1". `firstId` is always used; the generated IDs skip those of the nodes outside `rows`.
 void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QString &firstId)
 {
     QStringList unselectedNodeIds;
@@ -41,9 +41,10 @@ void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QStrin
         renameNode(plan, rows[i], newNodeIds[i]);
 }
 
-/// Returns the value for `row` when the user fills a column downwards from `firstRow`, whose value
-/// is `text`. For the nodes "node1" and "node2", "db_node1" becomes "db_node2". If `text` contains
-/// no node ID, the number in `text` is increased by `increment`.
+/// Adapts `text`, the value in `firstRow`, to the node in `row` when a column is filled downwards.
+///
+/// If `text` contains the first node's ID, that ID is replaced: "db_node1" becomes "db_node2" for
+/// the node "node2". Otherwise, the number in `text` is increased by `increment`.
 QString nextNameInSeries(const ClusterPlan &plan, int firstRow, int row, NodeColumn column,
                          const QString &text, int increment)
 {
@@ -78,23 +79,22 @@ void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole)
         plan.nodes[row].roles.setFlag(role, hasRole);
 }
 
-void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
-              bool copyWithoutIncrement)
+void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool repeatsFirstValue)
 {
     if (rows.isEmpty())
         return;
     const QString firstCellText = cellText(plan.nodes[rows.first()], column);
-    if (column == NodeColumn::Id && !copyWithoutIncrement) {
+    if (column == NodeColumn::Id && !repeatsFirstValue) {
         renameNodesInSeries(plan, rows, firstCellText);
         return;
     }
     for (int i = 1; i < rows.size(); ++i) {
         QString text = firstCellText;
-        if (!copyWithoutIncrement && isNameOrPathColumn(column))
+        if (!repeatsFirstValue && isNameOrPathColumn(column))
             text = nextNameInSeries(plan, rows.first(), rows[i], column, firstCellText, i);
-        else if (!copyWithoutIncrement && column == NodeColumn::Address)
+        else if (!repeatsFirstValue && column == NodeColumn::Address)
             text = incrementedAddress(firstCellText, i);
-        else if (!copyWithoutIncrement && isNumberColumn(column))
+        else if (!repeatsFirstValue && isNumberColumn(column))
             text = QString::number(firstCellText.toInt() + i);
         if (column == NodeColumn::Id)
             renameNode(plan, rows[i], text);
@@ -142,24 +142,24 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
         plan.nodes.removeAt(*row);
 }
 
-void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction)
+void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
-    // Selected rows that form a block at the edge of the table cannot move. The loop skips them by
-    // comparing each row with boundaryRow, which advances from the edge inwards.
-    qsizetype boundaryRow = direction < 0 ? 0 : plan.nodes.size() - 1;
+    // A row cannot move if it is at the edge of the table, or if only selected rows lie between it
+    // and that edge. blockedRow is the position at which this applies to the current row.
+    qsizetype blockedRow = direction < 0 ? 0 : plan.nodes.size() - 1;
     for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
-        if (row != boundaryRow)
+        if (row != blockedRow)
             plan.nodes.swapItemsAt(row, row + direction);
-        boundaryRow -= direction;
+        blockedRow -= direction;
     }
 }
 
-QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfile *profile,
-                                    const RangeRequest &request)
+QList<NodePlan> createRequestedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+                                     const NewNodesRequest &request)
 {
     const qsizetype count =
         std::max({request.addresses.size(), request.names.size(), request.hostNames.size()});
-    const auto valueForNode = [](const QStringList &values, qsizetype i) {
+    const auto ownOrSharedValue = [](const QStringList &values, qsizetype i) {
         return values.size() == 1 ? values.first() : values.value(i);
     };
     FreePorts freePorts(plan, profile);
@@ -168,8 +168,8 @@ QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfil
     for (qsizetype i = 0; i < count; ++i) {
         NodePlan node;
         node.roles = request.roles;
-        node.ip = valueForNode(request.addresses, i);
-        node.hostName = valueForNode(request.hostNames, i);
+        node.ip = ownOrSharedValue(request.addresses, i);
+        node.hostName = ownOrSharedValue(request.hostNames, i);
         const QString nextNodeId =
             templateNode.id.isEmpty() ? u"node1"_s : incrementedName(templateNode.id, 1);
         if (request.names.size() > 1)

@@ -16,12 +16,12 @@ namespace das {
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
 void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are
-/// incremented from row to row unless `copyWithoutIncrement` is true.
-void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
-              bool copyWithoutIncrement);
+/// incremented from row to row unless `repeatsFirstValue` is true.
+void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool repeatsFirstValue);
 
 /// Inserts a new node below `row` and returns the new node's row. The new node gets the roles of
-/// the node in `row` and continues its numbering. If `row` is out of range, the last row is used.
+/// the node in `row` and the next free ID, such as "das2" after "das1". If `row` is out of range,
+/// the last row is used.
 int addNode(ClusterPlan &plan, const ProductProfile *profile, int row);
 /// Inserts copies of the nodes in `rows` below the last of these rows, and returns the new rows.
 /// Each copy keeps the address of its original, but gets a new name and free ports.
@@ -29,14 +29,14 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
 void removeRows(ClusterPlan &plan, const QList<int> &rows);
 /// Moves `rows` up by one row if `direction` is -1, or down if it is 1. Rows that are already at
 /// the edge of the table do not move.
-void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction);
+void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction);
 
 /// The values that the user entered to add several nodes at once. Ranges such as "das[1-3]" are
 /// already expanded to lists.
-struct RangeRequest {
+struct NewNodesRequest {
     QStringList addresses;
-    /// The IDs of the new nodes. If the list is empty, each ID is generated: "das1" for the host
-    /// name "das1.example.org", or the next free numbered ID if there is no host name.
+    /// The names (node IDs) of the new nodes. If the list is empty, each name is generated: "das1"
+    /// for the host name "das1.example.org", or the next free numbered name without a host name.
     QStringList names;
     /// The host names of the new nodes. If the list is empty, host names are generated.
     QStringList hostNames;
@@ -44,9 +44,10 @@ struct RangeRequest {
 };
 /// Returns the nodes that `request` describes, without adding them to the plan.
 ///
-/// Each list in `request` holds one value per node, or one value for all nodes. A single name is
-/// numbered: "das1", "das2". Missing values are derived from an existing node.
-QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfile *profile,
-                                    const RangeRequest &request);
+/// Each list in `request` holds one value per node, or one value for all nodes. If only the name
+/// "das1" is given, the nodes are called "das1", "das2" and so on. Missing values are derived from
+/// an existing node.
+QList<NodePlan> createRequestedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+                                     const NewNodesRequest &request);
 
 } // namespace das

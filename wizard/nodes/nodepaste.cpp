@@ -35,10 +35,10 @@ std::optional<PasteTarget> pasteTargetForHeader(const QString &title)
 {
     // Common spreadsheet headers that are accepted in addition to the table's own column titles.
     static const QHash<QString, PasteTarget> targetByHeader{
-        {u"role"_s, {.isRoleList = true}},  {u"roles"_s, {.isRoleList = true}},
-        {u"name"_s, {NodeColumn::Id}},      {u"ip address"_s, {NodeColumn::Address}},
-        {u"host"_s, {NodeColumn::Address}}, {u"hostname"_s, {NodeColumn::HostName}},
-        {u"offset"_s, {NodeColumn::Offset}}};
+        {u"role"_s, {.isRoleList = true}},      {u"roles"_s, {.isRoleList = true}},
+        {u"name"_s, {NodeColumn::Id}},          {u"ip address"_s, {NodeColumn::Address}},
+        {u"host"_s, {NodeColumn::Address}},     {u"hostname"_s, {NodeColumn::HostName}},
+        {u"offset"_s, {NodeColumn::PortOffset}}};
     if (const auto matchingHeader = targetByHeader.find(title.trimmed().toLower());
         matchingHeader != targetByHeader.end())
         return *matchingHeader;
@@ -59,16 +59,16 @@ bool allCellsMatch(const PastedTable &paste, qsizetype column, const auto &predi
 bool looksLikeYesOrNo(const QString &cell)
 {
     bool isInteger = false;
-    // Reject numbers, because a pasted 0 or 1 is more likely a port offset than a yes/no value.
+    // Do not treat 0 and 1 as yes/no values, because they are more likely port offsets.
     cell.toInt(&isInteger);
     NodePlan scratchNode;
     return !isInteger && !setCellText(scratchNode, NodeColumn::Receiver, cell);
 }
 
 /// Guesses what a pasted column contains, such as addresses or ports, by looking at its cells. A
-/// column of yes/no values takes the first role out of `unassignedRoleColumns`.
+/// yes/no column is mapped to the first of `unusedRoleColumns`, which is removed from that list.
 PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, qsizetype column,
-                             QList<NodeColumn> &unassignedRoleColumns)
+                             QList<NodeColumn> &unusedRoleColumns)
 {
     const auto allColumnCellsMatch = [&](const auto &predicate) {
         return allCellsMatch(paste, column, predicate);
@@ -80,11 +80,11 @@ PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, 
     if (allColumnCellsMatch(
             [](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
         return {NodeColumn::Port};
-    if (allColumnCellsMatch(looksLikeYesOrNo) && !unassignedRoleColumns.isEmpty())
-        return {unassignedRoleColumns.takeFirst()};
+    if (allColumnCellsMatch(looksLikeYesOrNo) && !unusedRoleColumns.isEmpty())
+        return {unusedRoleColumns.takeFirst()};
     if (allColumnCellsMatch(
             [](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
-        return {NodeColumn::Offset};
+        return {NodeColumn::PortOffset};
     if (allColumnCellsMatch(isAbsolutePath))
         return {NodeColumn::Home};
     QSet<QString> ids;
@@ -92,22 +92,22 @@ PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, 
         ids.insert(node.id.toLower());
     if (allColumnCellsMatch([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
         return {NodeColumn::Id};
-    return paste.titles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
+    return paste.columnTitles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
 }
 
 /// Guesses from its cells which node property each pasted column contains, such as the address. No
 /// property is assigned to two columns.
 QList<PasteTarget> guessPasteTargets(const ClusterPlan &plan, const PastedTable &paste)
 {
-    QList<PasteTarget> targets(paste.titles.size());
+    QList<PasteTarget> targets(paste.columnTitles.size());
     const auto assignTargetIfUnused = [&](qsizetype column, const PasteTarget &target) {
         if (targets[column] == PasteTarget() && !targets.contains(target))
             targets[column] = target;
     };
-    QList<NodeColumn> unassignedRoleColumns{NodeColumn::Receiver, NodeColumn::Indexer,
-                                            NodeColumn::Analyzer, NodeColumn::Dashboard};
+    QList<NodeColumn> unusedRoleColumns{NodeColumn::Receiver, NodeColumn::Indexer,
+                                        NodeColumn::Analyzer, NodeColumn::Dashboard};
     for (qsizetype column = 0; column < targets.size(); ++column)
-        assignTargetIfUnused(column, guessPasteTarget(plan, paste, column, unassignedRoleColumns));
+        assignTargetIfUnused(column, guessPasteTarget(plan, paste, column, unusedRoleColumns));
     for (qsizetype column = 0; column < targets.size(); ++column) {
         const bool isDnsName = allCellsMatch(paste, column, [](const QString &cell) {
             return isHostName(cell) && cell.contains(u'.');
@@ -119,8 +119,8 @@ QList<PasteTarget> guessPasteTargets(const ClusterPlan &plan, const PastedTable 
     return targets;
 }
 
-/// Converts pasted spreadsheet rows to nodes. It remembers the earlier rows, so that two rows never
-/// produce the same node.
+/// Converts pasted spreadsheet rows to nodes, one row at a time. A row is skipped if it names a
+/// node that an earlier row has already added or updated.
 class PastedRowConverter {
 public:
     PastedRowConverter(const ClusterPlan &plan, const PastedTable &paste)
@@ -139,19 +139,19 @@ public:
         if (const QString skipReason = copyCellsToNode(nodeFromRow, cells); !skipReason.isEmpty())
             return {m_planWithNewNodes.nodes.size(), nodeFromRow, skipReason};
         const qsizetype index = destinationNodeIndex(nodeFromRow);
-        if (m_pastedNodeIndexes.contains(index))
+        if (m_alreadyPastedNodeIndexes.contains(index))
             return {index, nodeFromRow, Text::tr("Duplicate name: %1").arg(nodeFromRow.id)};
         const bool isNewNode = index == m_planWithNewNodes.nodes.size();
         NodePlan node = isNewNode ? NodePlan() : m_planWithNewNodes.nodes[index];
         copyCellsToNode(node, cells);
         if (isNewNode) {
-            fillMissingValues(node);
+            deriveMissingNodeValues(node);
             m_planWithNewNodes.nodes.append(node);
             m_nodeIndexById.insert(node.id.toLower(), index);
         } else {
             node.id = m_planWithNewNodes.nodes[index].id; // Keep the existing ID's letter case.
         }
-        m_pastedNodeIndexes.insert(index);
+        m_alreadyPastedNodeIndexes.insert(index);
         return {index, node};
     }
 
@@ -186,33 +186,33 @@ private:
         if (!nodeFromRow.id.isEmpty())
             return m_nodeIndexById.value(nodeFromRow.id.toLower(), m_planWithNewNodes.nodes.size());
         qsizetype index = 0;
-        while (index < m_planWithNewNodes.nodes.size() && !canUpdateNodeFromRow(index, nodeFromRow))
+        while (index < m_planWithNewNodes.nodes.size() && !canOverwriteNodeAt(index, nodeFromRow))
             ++index;
         return index;
     }
 
-    bool canUpdateNodeFromRow(qsizetype index, const NodePlan &nodeFromRow) const
+    bool canOverwriteNodeAt(qsizetype index, const NodePlan &nodeFromRow) const
     {
         const NodePlan &node = m_planWithNewNodes.nodes[index];
-        return !m_pastedNodeIndexes.contains(index) &&
+        return !m_alreadyPastedNodeIndexes.contains(index) &&
                (node.ip.isEmpty() || !m_hasNodesWithoutAddress) &&
                (!nodeFromRow.roles || nodeFromRow.roles == node.roles);
     }
 
-    void fillMissingValues(NodePlan &node) const
+    void deriveMissingNodeValues(NodePlan &node) const
     {
         static const QRegularExpression trailingDigitsPattern(u"\\d+\\z"_s);
         const auto withoutTrailingDigits = [](QString id) {
             return id.remove(trailingDigitsPattern).toLower();
         };
-        const auto hasSameBaseName = [&](const NodePlan &other) {
+        const auto differsOnlyInNumber = [&](const NodePlan &other) {
             return withoutTrailingDigits(other.id) == withoutTrailingDigits(node.id);
         };
-        const auto nodeWithSameBaseName =
-            std::ranges::find_if(m_planWithNewNodes.nodes, hasSameBaseName);
+        const auto similarlyNamedNode =
+            std::ranges::find_if(m_planWithNewNodes.nodes, differsOnlyInNumber);
         if (!node.roles && !node.id.isEmpty() &&
-            nodeWithSameBaseName != m_planWithNewNodes.nodes.end())
-            node.roles = nodeWithSameBaseName->roles;
+            similarlyNamedNode != m_planWithNewNodes.nodes.end())
+            node.roles = similarlyNamedNode->roles;
         if (!node.roles && m_planWithNewNodes.pattern == Pattern::MinimumHa)
             node.roles = suggestedNode(m_planWithNewNodes, nullptr).roles;
         const NodePlan templateNode = templateNodeFor(m_planWithNewNodes, node.roles);
@@ -230,16 +230,16 @@ private:
     const PastedTable &m_pastedTable;
     /// The index of each node, keyed by lower-case node ID.
     QHash<QString, qsizetype> m_nodeIndexById;
-    QSet<qsizetype> m_pastedNodeIndexes;
+    QSet<qsizetype> m_alreadyPastedNodeIndexes;
     bool m_hasNodesWithoutAddress = false;
 };
 
 /// Chooses unused ports for the pasted nodes that are new or have just received their first
 /// address. Ports that the user pasted are kept.
-void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile,
-                     const PastedTable &paste, QList<PastedNode> &pastedNodes)
+void assignPortsToPasted(const ClusterPlan &plan, const ProductProfile *profile,
+                         const PastedTable &paste, QList<PastedNode> &pastedNodes)
 {
-    ClusterPlan planWithoutPendingNodes = plan;
+    ClusterPlan planWithSettledPorts = plan;
     QList<PastedNode *> nodesNeedingPorts;
     QSet<qsizetype> nodeIndexesNeedingPorts;
     for (PastedNode &pastedNode : pastedNodes) {
@@ -250,17 +250,17 @@ void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile,
             nodesNeedingPorts.append(&pastedNode);
             nodeIndexesNeedingPorts.insert(pastedNode.index);
         } else {
-            planWithoutPendingNodes.nodes[pastedNode.index] = pastedNode.node;
+            planWithSettledPorts.nodes[pastedNode.index] = pastedNode.node;
         }
     }
     QSet<QString> occupiedAddresses;
-    for (qsizetype i = planWithoutPendingNodes.nodes.size() - 1; i >= 0; --i) {
+    for (qsizetype i = planWithSettledPorts.nodes.size() - 1; i >= 0; --i) {
         if (nodeIndexesNeedingPorts.contains(i))
-            planWithoutPendingNodes.nodes.removeAt(i);
+            planWithSettledPorts.nodes.removeAt(i);
         else
-            occupiedAddresses.insert(planWithoutPendingNodes.nodes[i].ip);
+            occupiedAddresses.insert(planWithSettledPorts.nodes[i].ip);
     }
-    FreePorts freePorts(planWithoutPendingNodes, profile);
+    FreePorts freePorts(planWithSettledPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
         freePorts.assignPorts(nodeWithFreePorts);
@@ -271,7 +271,7 @@ void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile,
             continue; // No other node uses this address, so the node's ports cannot conflict.
         if (!paste.hasColumn(NodeColumn::Port))
             pastedNode->node.port = nodeWithFreePorts.port;
-        if (!paste.hasColumn(NodeColumn::Offset))
+        if (!paste.hasColumn(NodeColumn::PortOffset))
             pastedNode->node.portOffset = nodeWithFreePorts.portOffset;
     }
 }
@@ -293,14 +293,14 @@ std::optional<Roles> parseRoles(const QString &text)
 
 QList<QStringList> parseClipboardCells(const QString &text)
 {
-    const QChar separator = text.contains(u'\t') ? u'\t' : u',';
+    const QChar cellSeparator = text.contains(u'\t') ? u'\t' : u',';
     QList<QStringList> lines(1);
     QString cell;
     for (qsizetype position = 0; position < text.size(); ++position) {
         const QChar c = text[position];
         if (c == u'"' && cell.trimmed().isEmpty())
             cell = readQuotedCell(text, position);
-        else if (c == separator || c == u'\n')
+        else if (c == cellSeparator || c == u'\n')
             lines.last().append(std::exchange(cell, {}).trimmed());
         else if (c != u'\r')
             cell += c;
@@ -316,12 +316,12 @@ QList<QStringList> parseClipboardCells(const QString &text)
 const QList<PasteTarget> &allPasteTargets()
 {
     static const QList<PasteTarget> targets = [] {
-        QList<PasteTarget> targetList{{}, {NodeColumn::Id}, {.isRoleList = true}};
+        QList<PasteTarget> orderedTargets{{}, {NodeColumn::Id}, {.isRoleList = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
-            if (static_cast<NodeColumn>(i) != NodeColumn::Https)
-                targetList.append({static_cast<NodeColumn>(i)});
+            if (static_cast<NodeColumn>(i) != NodeColumn::HttpsPort)
+                orderedTargets.append({static_cast<NodeColumn>(i)});
         }
-        return targetList;
+        return orderedTargets;
     }();
     return targets;
 }
@@ -333,7 +333,7 @@ QString pasteTargetTitle(const PasteTarget &target)
     return target.column ? columnTitle(*target.column) : Text::tr("Skip");
 }
 
-PastedTable analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
+PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cells)
 {
     PastedTable paste;
     const QStringList firstRow = cells.value(0);
@@ -349,31 +349,32 @@ PastedTable analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
     paste.rows = cells;
     for (qsizetype i = 0; i < columnCount; ++i) {
         const QString title = paste.hasTitleRow ? firstRow.value(i) : QString();
-        paste.titles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
+        paste.columnTitles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
         if (!paste.hasTitleRow)
             continue;
         const PasteTarget target = pasteTargetForHeader(title).value_or(PasteTarget());
-        const bool isComputed = target.column == NodeColumn::Https;
-        paste.targets.append(isComputed || paste.targets.contains(target) ? PasteTarget() : target);
+        const bool isReadOnlyColumn = target.column == NodeColumn::HttpsPort;
+        paste.targets.append(isReadOnlyColumn || paste.targets.contains(target) ? PasteTarget()
+                                                                                : target);
     }
     if (!paste.hasTitleRow)
         paste.targets = guessPasteTargets(plan, paste);
-    // By default, the pasted rows overwrite existing nodes if the rows contain node names, if there
-    // are as many rows as nodes, or if some node has no address yet. Otherwise, they are appended.
+    // Preselect "update" if the rows seem to describe the existing nodes: they contain node names,
+    // there is one row per node, or a node still lacks its address. Otherwise, preselect "append".
     paste.updatesExistingNodes =
         paste.hasColumn(NodeColumn::Id) || paste.rows.size() == plan.nodes.size() ||
         std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });
     return paste;
 }
 
-QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+QList<PastedNode> convertRowsToNodes(const ClusterPlan &plan, const ProductProfile *profile,
                                      const PastedTable &paste)
 {
     PastedRowConverter rowConverter(plan, paste);
     QList<PastedNode> pastedNodes;
     for (const QStringList &row : paste.rows)
         pastedNodes.append(rowConverter.convertRow(row));
-    assignFreePorts(plan, profile, paste, pastedNodes);
+    assignPortsToPasted(plan, profile, paste, pastedNodes);
     return pastedNodes;
 }
 

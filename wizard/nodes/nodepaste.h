@@ -31,14 +31,14 @@ struct PasteTarget {
 /// Parses a list of role names such as "receiver, indexer". Returns std::nullopt if any word is not
 /// a role name.
 std::optional<Roles> parseRoles(const QString &text);
-/// Returns all node properties to which the user can assign a pasted column, starting with "Skip".
+/// Returns the choices offered for each pasted column: first "Skip", then the node properties.
 const QList<PasteTarget> &allPasteTargets();
 QString pasteTargetTitle(const PasteTarget &target);
 
 /// The spreadsheet rows that the user pasted, and the user's choices for turning them into nodes.
 struct PastedTable {
     /// The header of each pasted column: the text of the title row, or a label such as "column 1".
-    QStringList titles;
+    QStringList columnTitles;
     /// Whether the first pasted row was recognized as a title row.
     bool hasTitleRow = false;
     /// The pasted cells without the title row.
@@ -52,11 +52,11 @@ struct PastedTable {
 };
 /// Detects whether the pasted `cells` start with a title row, and decides which node property each
 /// column contains. Without a title row, the properties are guessed from the cell contents.
-PastedTable analysePaste(const ClusterPlan &plan, QList<QStringList> cells);
+PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cells);
 
 /// The node that results from one pasted row.
 struct PastedNode {
-    /// The node's index in ClusterPlan::nodes. For a new node, it is past the end of that list.
+    /// The node's index in ClusterPlan::nodes. A new node has an index of nodes.size() or higher.
     qsizetype index = 0;
     NodePlan node;
     /// A message that explains why the row is skipped. Empty if the row is valid.
@@ -65,9 +65,10 @@ struct PastedNode {
 /// Returns the node that each pasted row would produce, without changing the plan.
 ///
 /// If `updatesExistingNodes` is set, a row that has a name overwrites the node with that name. Rows
-/// without a name overwrite the nodes that have no address yet, from top to bottom. If all nodes
-/// have an address, such rows may overwrite any node. Values that a new node lacks are generated.
-QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+/// without a name overwrite nodes from top to bottom. They skip nodes whose roles differ from the
+/// pasted roles, and nodes that have an address unless all nodes have one. Values that a new node
+/// lacks are generated.
+QList<PastedNode> convertRowsToNodes(const ClusterPlan &plan, const ProductProfile *profile,
                                      const PastedTable &paste);
 /// Updates or appends `nodes` in the plan, except for skipped rows. Returns the affected rows.
 QList<int> applyPastedNodes(ClusterPlan &plan, const QList<PastedNode> &nodes);

@@ -55,11 +55,11 @@ NodesPage::NodesPage(PlanSession &session)
                tr("One row per node. Select several rows to change them together.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
-      m_actions(new NodeActions(session, *m_model, *m_table)),
-      m_tabs(newTabBar(u"nodesViewTabs"_s, tr("View"),
-                       {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
-      // Include the issues under "pattern", such as too few nodes for a high-availability cluster,
-      // because the user adds and removes nodes on this page.
+      m_nodeActions(new NodeActions(session, *m_model, *m_table)),
+      m_tabBar(newTabBar(u"nodesViewTabs"_s, tr("View"),
+                         {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
+      // Also list the issues of the deployment pattern, such as too few nodes for high
+      // availability, because the user adds and removes nodes on this page.
       m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
       m_rangePopover(new AddRangePopover(session, this)),
       m_connectionTests(ConnectionTests::of(session))
@@ -71,23 +71,24 @@ NodesPage::NodesPage(PlanSession &session)
     body()->addLayout(tableLayout, 1);
     body()->addWidget(m_issueStrip);
     buildEmptyState();
-    connect(m_tabs, &QTabBar::currentChanged, this, &NodesPage::showTab);
+    connect(m_tabBar, &QTabBar::currentChanged, this, &NodesPage::showTab);
     connect(m_table, &NodeTable::columnSetChanged, this, [this](NodeColumnSet columnSet) {
-        m_tabs->setCurrentIndex(static_cast<int>(columnSet));
+        m_tabBar->setCurrentIndex(static_cast<int>(columnSet));
     });
-    connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
+    connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
     connect(&m_connectionTests, &ConnectionTests::changed, this,
-            &NodesPage::showHostNameTestResults);
-    connect(m_actions->addByRangeAction(), &QAction::triggered, this, &NodesPage::openRangePopover);
-    connect(m_rangePopover, &AddRangePopover::accepted, m_actions, &NodeActions::addNodes);
+            &NodesPage::showUnresolvedHostNames);
+    connect(m_nodeActions->addByRangeAction(), &QAction::triggered, this,
+            &NodesPage::openRangePopover);
+    connect(m_rangePopover, &AddRangePopover::accepted, m_nodeActions, &NodeActions::addNodes);
     connect(m_rangePopover, &Popover::closed, this, [this] { m_addByRangeButton->setDown(false); });
-    setTabOrder(m_tabs, m_table);
+    setTabOrder(m_tabBar, m_table);
     m_issueStrip->collapseToMakeRoomFor(*m_table);
     m_advancedForm = addForm(tableLayout);
     m_advancedForm->addGap();
     m_advancedForm->hide();
     addAdvancedTabFields();
-    showHostNameTestResults();
+    showUnresolvedHostNames();
 }
 
 StepStatus NodesPage::status() const
@@ -104,11 +105,11 @@ bool NodesPage::focusField(const QString &planKey)
     if (!matchesAnySettingPrefix(planKey, settingPathPrefixes()))
         return false;
     if (matchesAnySettingPrefix(planKey, kAdvancedTabSettingPaths)) {
-        m_tabs->setCurrentIndex(kAdvancedTabIndex);
+        m_tabBar->setCurrentIndex(kAdvancedTabIndex);
         return PlanPage::focusField(planKey);
     }
-    if (m_tabs->currentIndex() == kAdvancedTabIndex)
-        m_tabs->setCurrentIndex(0);
+    if (m_tabBar->currentIndex() == kAdvancedTabIndex)
+        m_tabBar->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
     return true;
@@ -137,12 +138,13 @@ void NodesPage::load(const ClusterPlan &plan)
         inapplicableColumns.append(NodeColumn::TemplateNodeId);
     m_table->setInapplicableColumns(inapplicableColumns);
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
-    m_actions->updateEnabledState();
+    m_nodeActions->updateActionsEnabled();
     m_advancedForm->load(plan);
     // Some DAS versions cannot save the event processor's state in a high-availability cluster, so
     // hide that option for them (facts: event processing, state).
     const ProductProfile *profile = session().profile();
-    m_statePersistenceRow->setVisible(profile != nullptr && profile->traits.supportsHaPersistence);
+    m_saveProcessorStateRow->setVisible(profile != nullptr &&
+                                        profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
     updateTabIcons();
@@ -151,7 +153,7 @@ void NodesPage::load(const ClusterPlan &plan)
 void NodesPage::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Paste) && m_table->isVisible())
-        m_actions->pasteAction()->trigger();
+        m_nodeActions->pasteAction()->trigger();
     else
         PlanPage::keyPressEvent(event);
 }
@@ -161,21 +163,20 @@ QWidget *NodesPage::buildToolRow()
     const Grid grid(this);
     auto *row = new ToolRow;
     auto *toolLayout = newLayout<QHBoxLayout>(row, 0);
-    m_addNodeButton = addToolButton(toolLayout, m_actions->addNodeAction(), true);
+    m_addNodeButton = addToolButton(toolLayout, m_nodeActions->addNodeAction(), true);
     toolLayout->addSpacing(grid.lines(1.0 / 6));
-    m_addByRangeButton = addToolButton(toolLayout, m_actions->addByRangeAction(), true);
+    m_addByRangeButton = addToolButton(toolLayout, m_nodeActions->addByRangeAction(), true);
     toolLayout->addSpacing(grid.lines(1.0 / 6));
     toolLayout->addWidget(newSeparator());
     toolLayout->addSpacing(grid.lines(1.0 / 6));
-    for (QAction *action : m_actions->selectedRowActions())
+    for (QAction *action : m_nodeActions->actionsOnSelectedRows())
         addToolButton(toolLayout, action, false);
-    QToolButton *fillButton = addToolButton(toolLayout, m_actions->fillSeriesAction(), false);
-    // Ctrl+click on the Fill button copies values without incrementing them. Check for Ctrl here
-    // and not in the QAction, because Ctrl is also down when the shortcut Ctrl+D triggers the
-    // action.
-    disconnect(fillButton, nullptr, m_actions->fillSeriesAction(), nullptr);
+    QToolButton *fillButton = addToolButton(toolLayout, m_nodeActions->fillSeriesAction(), false);
+    // Ctrl+click on the Fill button copies values without incrementing them. The button needs its
+    // own handler for this: the QAction would mistake its shortcut Ctrl+D for a Ctrl+click.
+    disconnect(fillButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
     connect(fillButton, &QToolButton::clicked, this, [this] {
-        m_actions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
+        m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
     });
     m_connectionTestButton = newToolButton(u"plug"_s, tr("Test host names"), u"testNamesButton"_s);
     m_connectionTestButton->setText(tr("Test host names"));
@@ -183,7 +184,7 @@ QWidget *NodesPage::buildToolRow()
     connect(m_connectionTestButton, &QToolButton::clicked, this, &NodesPage::testConnections);
     toolLayout->addWidget(m_connectionTestButton);
     toolLayout->addStretch();
-    toolLayout->addWidget(m_tabs, 0, Qt::AlignBottom);
+    toolLayout->addWidget(m_tabBar, 0, Qt::AlignBottom);
     row->setCollapsibleButtons({m_connectionTestButton, m_addByRangeButton, m_addNodeButton});
     return row;
 }
@@ -200,9 +201,9 @@ void NodesPage::buildEmptyState()
         m_emptyTablePlaceholder->buttons()->addWidget(button);
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
     };
-    addButton(m_actions->addNodeAction(), u"emptyAddNodeButton"_s);
-    addButton(m_actions->addByRangeAction(), u"emptyAddByRangeButton"_s);
-    addButton(m_actions->pasteAction(), u"emptyPasteButton"_s);
+    addButton(m_nodeActions->addNodeAction(), u"emptyAddNodeButton"_s);
+    addButton(m_nodeActions->addByRangeAction(), u"emptyAddByRangeButton"_s);
+    addButton(m_nodeActions->pasteAction(), u"emptyPasteButton"_s);
 }
 
 /// Adds the fields of the Advanced tab: cluster-wide settings that few users change.
@@ -214,7 +215,7 @@ void NodesPage::addAdvancedTabFields()
 
     row = m_advancedForm->addRow();
     row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
-    m_analyzerCountLabel = row->addSecondaryText(u"sparkAnalyzersLabel"_s);
+    m_analyzerCountLabel = row->addSecondaryLabel(u"sparkAnalyzersLabel"_s);
     row->setExplanation(
         tr("One master is active, the others are on standby. Use at most one per analyzer."));
 
@@ -222,9 +223,9 @@ void NodesPage::addAdvancedTabFields()
     row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
-    m_statePersistenceRow = m_advancedForm->addRow();
-    m_statePersistenceRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
-    m_statePersistenceRow->setExplanation(
+    m_saveProcessorStateRow = m_advancedForm->addRow();
+    m_saveProcessorStateRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
+    m_saveProcessorStateRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
 
     row = m_advancedForm->addRow();
@@ -233,17 +234,17 @@ void NodesPage::addAdvancedTabFields()
                            "keystore password."));
 }
 
-/// Switches to `tab`. The Advanced tab replaces the table and its tool buttons with a form.
-void NodesPage::showTab(int tab)
+/// Switches to `tabIndex`. The Advanced tab replaces the table and its tool buttons with a form.
+void NodesPage::showTab(int tabIndex)
 {
-    const bool isTableTab = tab != kAdvancedTabIndex;
+    const bool isTableTab = tabIndex != kAdvancedTabIndex;
     for (QWidget *tool :
-         m_tabs->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
-        tool->setVisible(isTableTab || tool == m_tabs);
+         m_tabBar->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
+        tool->setVisible(isTableTab || tool == m_tabBar);
     m_table->setVisible(isTableTab);
     m_advancedForm->setVisible(!isTableTab);
     if (isTableTab)
-        m_table->setColumnSet(static_cast<NodeColumnSet>(tab));
+        m_table->setColumnSet(static_cast<NodeColumnSet>(tabIndex));
     updateTabIcons();
 }
 
@@ -254,26 +255,27 @@ void NodesPage::openRangePopover()
     m_addByRangeButton->setDown(true);
 }
 
-/// Shows an icon on each inactive tab that contains an error or a warning.
+/// Marks each tab that contains an error or a warning with an icon, except for the current tab.
 void NodesPage::updateTabIcons()
 {
     const QList<Issue> advancedTabIssues =
         session().issuesForSettings(kAdvancedTabSettingPaths); // Errors come first.
     const Severity advancedTabSeverity =
         advancedTabIssues.isEmpty() ? Severity::Hint : advancedTabIssues.first().severity;
-    for (int tab = 0; tab < m_tabs->count(); ++tab) {
+    for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {
         const std::optional<Severity> worstSeverity =
-            tab == kAdvancedTabIndex ? advancedTabSeverity
-                                     : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tab));
-        const bool showsIcon =
-            worstSeverity && *worstSeverity != Severity::Hint && tab != m_tabs->currentIndex();
-        m_tabs->setTabIcon(tab, showsIcon ? icon(iconNameOf(*worstSeverity)) : QIcon());
+            tabIndex == kAdvancedTabIndex
+                ? advancedTabSeverity
+                : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tabIndex));
+        const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
+                               tabIndex != m_tabBar->currentIndex();
+        m_tabBar->setTabIcon(tabIndex, showsIcon ? icon(iconNameOf(*worstSeverity)) : QIcon());
     }
 }
 
 /// Lists the host names that failed the DNS lookup on this computer. They are shown as hints and
 /// not as errors, because the nodes may still be able to resolve them.
-void NodesPage::showHostNameTestResults()
+void NodesPage::showUnresolvedHostNames()
 {
     QList<Issue> issues;
     for (const ProbeReport &report : m_connectionTests.reports(kHostLookupTestIds)) {
@@ -285,7 +287,7 @@ void NodesPage::showHostNameTestResults()
                        .message = report.target + u": "_s + report.summary,
                        .fix = {.label = report.hint}});
     }
-    m_issueStrip->setExtraIssues(issues);
+    m_issueStrip->setPageDetectedIssues(issues);
     const ConnectionTestCounts counts = m_connectionTests.counts(kHostLookupTestIds);
     m_connectionTestButton->setIcon(icon(counts.runningCount > 0 ? u"running"_s : u"plug"_s));
     const QString state = progressText(counts, counts.targetCount - counts.runningCount,
@@ -305,7 +307,8 @@ void NodesPage::openPastePopover(const QList<QStringList> &cells)
 {
     if (m_pastePopover == nullptr) {
         m_pastePopover = new PastePopover(session(), this);
-        connect(m_pastePopover, &PastePopover::accepted, m_actions, &NodeActions::applyPastedNodes);
+        connect(m_pastePopover, &PastePopover::accepted, m_nodeActions,
+                &NodeActions::applyPastedNodes);
     }
     m_pastePopover->openFor(cells, m_addNodeButton, m_table->width());
 }

@@ -41,16 +41,16 @@ private:
     QWidget *buildToolRow();
     void buildEmptyState();
     void addAdvancedTabFields();
-    void showTab(int tab);
+    void showTab(int tabIndex);
     void openRangePopover();
     void updateTabIcons();
-    void showHostNameTestResults();
+    void showUnresolvedHostNames();
     void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
     NodeTable *m_table;
-    NodeActions *m_actions;
-    QTabBar *m_tabs;
+    NodeActions *m_nodeActions;
+    QTabBar *m_tabBar;
     IssueStrip *m_issueStrip;
     AddRangePopover *m_rangePopover;
     PastePopover *m_pastePopover = nullptr; ///< Created on the first paste.
@@ -61,7 +61,7 @@ private:
     QToolButton *m_connectionTestButton = nullptr;
     Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
-    FormRow *m_statePersistenceRow = nullptr;
+    FormRow *m_saveProcessorStateRow = nullptr;
 };
 
 } // namespace das

@@ -20,8 +20,8 @@ namespace {
 
 bool reservesIconSpace(NodeColumn column)
 {
-    // Reserve room for an issue icon only in the address and port columns. In other columns, the
-    // text is elided to make room for the icon.
+    // Only the address and port columns are widened so that an issue icon fits beside the full
+    // text. In other columns, an icon shortens the visible text.
     return column == NodeColumn::Address || column == NodeColumn::Port;
 }
 
@@ -45,8 +45,8 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
         if (m_columnSet == NodeColumnSet::NamesAndFolders)
             updateColumnWidths();
     });
-    keepItemViewPaletteApplied(*this);
-    applyPalette();
+    usePaleSelectionColour(*this);
+    updateTablePalette();
     updateMetrics();
     updateColumnVisibility();
 }
@@ -120,7 +120,7 @@ NodeColumn NodeTable::currentColumn() const
 QString NodeTable::selectedText() const
 {
     const QList<int> rows = selectedRows();
-    QList<NodeColumn> columns = applicableColumns();
+    QList<NodeColumn> columns = shownColumns();
     const auto isSelected = [this](int row, NodeColumn column) {
         return selectionModel()->isSelected(m_model.cell(row, column));
     };
@@ -178,7 +178,7 @@ void NodeTable::changeEvent(QEvent *event)
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         updateMetrics();
     if (event->type() == QEvent::PaletteChange)
-        applyPalette();
+        updateTablePalette();
 }
 
 void NodeTable::focusInEvent(QFocusEvent *event)
@@ -198,9 +198,10 @@ QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelInde
         event != nullptr &&
         (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonRelease);
     if (isMouseButtonEvent && index.isValid() && roleOf(NodeTableModel::columnAt(index.column()))) {
-        const auto *mouse = static_cast<const QMouseEvent *>(event);
+        const auto *mouseEvent = static_cast<const QMouseEvent *>(event);
         const QList<int> rows = selectedRows();
-        if (mouse->modifiers() == Qt::NoModifier && rows.size() > 1 && rows.contains(index.row()))
+        if (mouseEvent->modifiers() == Qt::NoModifier && rows.size() > 1 &&
+            rows.contains(index.row()))
             return QItemSelectionModel::NoUpdate;
     }
     return QTableView::selectionCommand(index, event);
@@ -218,10 +219,10 @@ void NodeTable::buildHeaders()
     rowHeader->setSectionsMovable(true);
     rowHeader->setSectionResizeMode(QHeaderView::Fixed);
     rowHeader->setToolTip(tr("Drag a number to move its row"));
-    connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::handleRowDrag);
+    connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::forwardRowDrag);
 }
 
-void NodeTable::handleRowDrag(int /*logicalIndex*/, int from, int to)
+void NodeTable::forwardRowDrag(int /*logicalIndex*/, int from, int to)
 {
     // Undo the move that QHeaderView has just made. rowDragged() reorders the nodes in the model,
     // so the row would otherwise move twice.
@@ -244,7 +245,7 @@ void NodeTable::updateMetrics()
     updateColumnWidths();
 }
 
-void NodeTable::applyPalette()
+void NodeTable::updateTablePalette()
 {
     // Give the empty part of the row header, below the last row, the table's background colour.
     QPalette rowHeaderPalette = QApplication::palette();
@@ -254,7 +255,7 @@ void NodeTable::applyPalette()
     horizontalHeader()->setPalette(QApplication::palette());
 }
 
-QList<NodeColumn> NodeTable::applicableColumns() const
+QList<NodeColumn> NodeTable::shownColumns() const
 {
     QList<NodeColumn> columns = columnsInSet(m_columnSet);
     columns.removeIf([this](NodeColumn column) { return m_inapplicableColumns.contains(column); });
@@ -263,7 +264,7 @@ QList<NodeColumn> NodeTable::applicableColumns() const
 
 void NodeTable::updateColumnVisibility()
 {
-    const QList<NodeColumn> visibleColumns = applicableColumns();
+    const QList<NodeColumn> visibleColumns = shownColumns();
     for (int column = 0; column < kNodeColumnCount; ++column)
         setColumnHidden(column, !visibleColumns.contains(NodeTableModel::columnAt(column)));
     updateColumnWidths();
@@ -275,7 +276,7 @@ void NodeTable::updateColumnWidths()
         int neededWidth = 0;
         for (const NodeColumn column : columnsInSet(m_columnSet))
             neededWidth += preferredWidth(column);
-        setColumnHidden(static_cast<int>(NodeColumn::Https), neededWidth > viewport()->width());
+        setColumnHidden(static_cast<int>(NodeColumn::HttpsPort), neededWidth > viewport()->width());
     }
     distributeColumnWidths(
         *this, [this](int column) { return preferredWidth(NodeTableModel::columnAt(column)); });
@@ -286,10 +287,11 @@ int NodeTable::preferredWidth(NodeColumn column) const
     const QFontMetrics metrics(font());
     const int textWidth =
         std::max(metrics.horizontalAdvance(columnTitle(column)),
-                 metrics.horizontalAdvance(columnSampleText(column)) +
+                 metrics.horizontalAdvance(columnWidthSample(column)) +
                      (reservesIconSpace(column) ? NodeDelegate::issueIconWidth(font()) : 0));
     const int paddedTextWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
-    // Names and paths vary in length, so their columns also grow with their content.
+    // Columns of roles and ports have a fixed width. Columns of names and paths grow to fit their
+    // content.
     return m_columnSet == NodeColumnSet::RolesAndPorts
                ? paddedTextWidth
                : std::max(paddedTextWidth, sizeHintForColumn(static_cast<int>(column)));

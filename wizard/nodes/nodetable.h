@@ -55,14 +55,14 @@ protected:
 private:
     void buildHeaders();
     void updateMetrics();
-    void applyPalette();
+    void updateTablePalette();
     /// Returns the columns of the current column set, except those hidden by
     /// setInapplicableColumns().
-    QList<NodeColumn> applicableColumns() const;
+    QList<NodeColumn> shownColumns() const;
     void updateColumnVisibility();
     void updateColumnWidths();
     int preferredWidth(NodeColumn column) const;
-    void handleRowDrag(int logicalIndex, int from, int to);
+    void forwardRowDrag(int logicalIndex, int from, int to);
 
     NodeTableModel &m_model;
     NodeDelegate *m_delegate;

@@ -16,31 +16,30 @@ namespace {
 /// Returns whether `fullList` contains all nodes of `subsequence` in the same order.
 bool isSubsequence(const QList<NodePlan> &subsequence, const QList<NodePlan> &fullList)
 {
-    qsizetype matchedCount = 0;
+    qsizetype foundNodeCount = 0;
     for (const NodePlan &node : fullList)
-        if (matchedCount < subsequence.size() && subsequence[matchedCount] == node)
-            ++matchedCount;
-    return matchedCount == subsequence.size();
+        if (foundNodeCount < subsequence.size() && subsequence[foundNodeCount] == node)
+            ++foundNodeCount;
+    return foundNodeCount == subsequence.size();
 }
 
-/// Returns the index in `longerList`, at or after `row`, at which the node `shorterList[row]`
-/// appears. Returns the size of `longerList` if there is no such node. The nodes from `row` up to
-/// that index form one block of inserted or removed rows.
-int findNextCommonRow(const QList<NodePlan> &longerList, const QList<NodePlan> &shorterList,
-                      int row)
+/// Returns the end (exclusive) of the block of nodes that starts at `row` in `allNodes` and is
+/// missing from `nodeSubset`. Returns `row` if both lists have the same node there. The model uses
+/// this function to find the rows that were inserted or removed.
+int findMissingBlockEnd(const QList<NodePlan> &allNodes, const QList<NodePlan> &nodeSubset, int row)
 {
-    const qsizetype nextCommonRow =
-        row < shorterList.size() ? longerList.indexOf(shorterList[row], row) : -1;
-    return static_cast<int>(nextCommonRow < 0 ? longerList.size() : nextCommonRow);
+    const qsizetype blockEnd =
+        row < nodeSubset.size() ? allNodes.indexOf(nodeSubset[row], row) : -1;
+    return static_cast<int>(blockEnd < 0 ? allNodes.size() : blockEnd);
 }
 
 /// Returns the table columns that show the plan setting at a path such as "nodes/1/port".
-QList<NodeColumn> columnsForSettingPath(const QString &planKey)
+QList<NodeColumn> columnsForPlanKey(const QString &planKey)
 {
     const QString key = planKey.section(u'/', 2, 2);
     QList<NodeColumn> columns;
     for (int i = 0; i < kNodeColumnCount; ++i)
-        if (!key.isEmpty() && columnKey(static_cast<NodeColumn>(i)) == key)
+        if (!key.isEmpty() && planFileKey(static_cast<NodeColumn>(i)) == key)
             columns.append(static_cast<NodeColumn>(i));
     return columns;
 }
@@ -101,7 +100,7 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
     case Qt::AccessibleDescriptionRole:
         return issue != nullptr ? issue->message : QVariant();
     case Qt::FontRole:
-        if (holdsGeneratedValue(index)) {
+        if (holdsDerivedValue(index)) {
             QFont font = QApplication::font();
             font.setItalic(true);
             return font;
@@ -152,7 +151,7 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
         return columnTitle(column);
     if (role == Qt::TextAlignmentRole)
         return alignmentOf(column);
-    return columnHelpHeaderData(columnHelp(column), role);
+    return headerDataForHelp(columnHelp(column), role);
 }
 
 Qt::ItemFlags NodeTableModel::flags(const QModelIndex &index) const
@@ -163,7 +162,7 @@ Qt::ItemFlags NodeTableModel::flags(const QModelIndex &index) const
     const NodeColumn column = columnAt(index.column());
     if (roleOf(column))
         return flags | Qt::ItemIsUserCheckable;
-    return column == NodeColumn::Https ? flags : flags | Qt::ItemIsEditable;
+    return column == NodeColumn::HttpsPort ? flags : flags | Qt::ItemIsEditable;
 }
 
 QModelIndex NodeTableModel::cell(int row, NodeColumn column) const
@@ -179,14 +178,15 @@ QModelIndex NodeTableModel::cellForKey(const QString &planKey) const
     const int row = planKey.section(u'/', 1, 1).toInt(&isValidNumber);
     if (!isValidNumber || row < 0 || row >= m_nodes.size())
         return {};
-    return cell(row, columnsForSettingPath(planKey).value(0, NodeColumn::Id));
+    return cell(row, columnsForPlanKey(planKey).value(0, NodeColumn::Id));
 }
 
 std::optional<Severity> NodeTableModel::worstSeverityIn(NodeColumnSet columnSet) const
 {
     const QList<NodeColumn> columns = columnsInSet(columnSet);
     std::optional<Severity> worstSeverity;
-    for (auto cellIssue = m_issueByCell.cbegin(); cellIssue != m_issueByCell.cend(); ++cellIssue)
+    for (auto cellIssue = m_issueByCellNumber.cbegin(); cellIssue != m_issueByCellNumber.cend();
+         ++cellIssue)
         if (columns.contains(columnAt(cellIssue.key() % kNodeColumnCount)) &&
             (!worstSeverity || *worstSeverity < cellIssue->severity))
             worstSeverity = cellIssue->severity;
@@ -195,62 +195,62 @@ std::optional<Severity> NodeTableModel::worstSeverityIn(NodeColumnSet columnSet)
 
 void NodeTableModel::syncWithSession()
 {
-    m_httpsPortCache.clear();
+    m_httpsPortByRow.clear();
     const QList<NodePlan> nodes = m_session.plan().nodes;
     if (nodes != m_nodes)
-        syncNodes(nodes);
-    syncIssues();
+        updateRowsToMatch(nodes);
+    reloadCellIssues();
 }
 
-void NodeTableModel::syncNodes(const QList<NodePlan> &nodes)
+void NodeTableModel::updateRowsToMatch(const QList<NodePlan> &nodes)
 {
     if (nodes.size() > m_nodes.size() && isSubsequence(m_nodes, nodes)) {
-        insertAddedNodes(nodes);
+        insertRowsToMatch(nodes);
     } else if (nodes.size() < m_nodes.size() && isSubsequence(nodes, m_nodes)) {
-        removeDeletedNodes(nodes);
+        removeRowsToMatch(nodes);
     } else if (nodes.size() != m_nodes.size()) {
         beginResetModel();
         m_nodes = nodes;
         endResetModel();
     } else if (std::is_permutation(nodes.begin(), nodes.end(), m_nodes.cbegin())) {
-        reorderRows(nodes);
+        reorderRowsToMatch(nodes);
     } else {
         updateChangedRows(nodes);
     }
 }
 
-void NodeTableModel::insertAddedNodes(const QList<NodePlan> &nodes)
+void NodeTableModel::insertRowsToMatch(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < nodes.size(); ++row) {
-        if (const int end = findNextCommonRow(nodes, m_nodes, row); end > row) {
-            beginInsertRows({}, row, end - 1);
-            m_nodes = nodes.first(end) + m_nodes.sliced(row);
+        if (const int blockEnd = findMissingBlockEnd(nodes, m_nodes, row); blockEnd > row) {
+            beginInsertRows({}, row, blockEnd - 1);
+            m_nodes = nodes.first(blockEnd) + m_nodes.sliced(row);
             endInsertRows();
         }
     }
 }
 
-void NodeTableModel::removeDeletedNodes(const QList<NodePlan> &nodes)
+void NodeTableModel::removeRowsToMatch(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < m_nodes.size(); ++row) {
-        if (const int end = findNextCommonRow(m_nodes, nodes, row); end > row) {
-            beginRemoveRows({}, row, end - 1);
-            m_nodes.remove(row, end - row);
+        if (const int blockEnd = findMissingBlockEnd(m_nodes, nodes, row); blockEnd > row) {
+            beginRemoveRows({}, row, blockEnd - 1);
+            m_nodes.remove(row, blockEnd - row);
             endRemoveRows();
         }
     }
 }
 
-void NodeTableModel::reorderRows(const QList<NodePlan> &nodes)
+void NodeTableModel::reorderRowsToMatch(const QList<NodePlan> &nodes)
 {
     emit layoutAboutToBeChanged();
     QList<int> newRowByOldRow;
-    QList<bool> isNewRowAssigned(nodes.size(), false);
+    QList<bool> takenRowFlags(nodes.size(), false);
     for (const NodePlan &node : std::as_const(m_nodes)) {
         int row = 0;
-        while (isNewRowAssigned[row] || nodes[row] != node)
+        while (takenRowFlags[row] || nodes[row] != node)
             ++row;
-        isNewRowAssigned[row] = true;
+        takenRowFlags[row] = true;
         newRowByOldRow.append(row);
     }
     const QModelIndexList oldIndexes = persistentIndexList();
@@ -271,35 +271,36 @@ void NodeTableModel::updateChangedRows(const QList<NodePlan> &nodes)
             emit dataChanged(index(row, 0), index(row, kNodeColumnCount - 1));
 }
 
-void NodeTableModel::syncIssues()
+void NodeTableModel::reloadCellIssues()
 {
-    const bool hadIssues = !m_issueByCell.isEmpty();
-    m_issueByCell.clear();
+    const bool hadIssues = !m_issueByCellNumber.isEmpty();
+    m_issueByCellNumber.clear();
     // Issues are sorted with errors first, so the first issue of a cell is its most severe one.
     for (const Issue &issue : m_session.issuesForSettings({u"nodes"_s})) {
         const QModelIndex first = cellForKey(issue.where);
         if (!first.isValid())
             continue;
-        QList<NodeColumn> columns = columnsForSettingPath(issue.where);
+        QList<NodeColumn> columns = columnsForPlanKey(issue.where);
         // If two nodes use the same port, also highlight the address cell, because changing the
         // address is another way to resolve the conflict.
         if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
             columns.append(NodeColumn::Address);
         for (const NodeColumn column : std::as_const(columns)) {
             const int key = first.row() * kNodeColumnCount + static_cast<int>(column);
-            if (!m_issueByCell.contains(key))
-                m_issueByCell.insert(key, issue);
+            if (!m_issueByCellNumber.contains(key))
+                m_issueByCellNumber.insert(key, issue);
         }
     }
-    if (!m_nodes.isEmpty() && (hadIssues || !m_issueByCell.isEmpty()))
+    if (!m_nodes.isEmpty() && (hadIssues || !m_issueByCellNumber.isEmpty()))
         emit dataChanged(index(0, 0), index(rowCount() - 1, kNodeColumnCount - 1),
                          {Qt::ToolTipRole, Qt::AccessibleDescriptionRole, SeverityRole});
 }
 
 const Issue *NodeTableModel::issueAt(const QModelIndex &index) const
 {
-    const auto cellIssue = m_issueByCell.constFind(index.row() * kNodeColumnCount + index.column());
-    return cellIssue == m_issueByCell.constEnd() ? nullptr : &*cellIssue;
+    const auto cellIssue =
+        m_issueByCellNumber.constFind(index.row() * kNodeColumnCount + index.column());
+    return cellIssue == m_issueByCellNumber.constEnd() ? nullptr : &*cellIssue;
 }
 
 QVariant NodeTableModel::displayTextAt(const QModelIndex &index) const
@@ -307,18 +308,18 @@ QVariant NodeTableModel::displayTextAt(const QModelIndex &index) const
     const NodeColumn column = columnAt(index.column());
     if (roleOf(column))
         return {};
-    return column == NodeColumn::Https ? httpsPortText(index.row())
-                                       : cellText(m_nodes[index.row()], column);
+    return column == NodeColumn::HttpsPort ? httpsPortText(index.row())
+                                           : cellText(m_nodes[index.row()], column);
 }
 
 /// Returns true if the cell's value was generated from the node's name and address, and is
 /// regenerated when they change. Returns false once the user has typed a different value.
-bool NodeTableModel::holdsGeneratedValue(const QModelIndex &index) const
+bool NodeTableModel::holdsDerivedValue(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
-    const bool isUpdatedAutomatically =
+    const bool sessionUpdatesColumn =
         column == NodeColumn::Home ? m_session.isNew() : m_session.isAutoDeriveEnabled();
-    if (!isUpdatedAutomatically || !isNameOrPathColumn(column) || column == NodeColumn::Id)
+    if (!sessionUpdatesColumn || !isNameOrPathColumn(column) || column == NodeColumn::Id)
         return false;
     NodePlan scratchNode = m_nodes[index.row()];
     const QString text = cellText(scratchNode, column);
@@ -340,14 +341,14 @@ QString NodeTableModel::httpsPortText(int row) const
     const ProductProfile *profile = m_session.profile();
     if (profile == nullptr)
         return {};
-    const auto cachedPort = m_httpsPortCache.constFind(row);
-    if (cachedPort != m_httpsPortCache.constEnd())
+    const auto cachedPort = m_httpsPortByRow.constFind(row);
+    if (cachedPort != m_httpsPortByRow.constEnd())
         return *cachedPort;
     const QList<EffectivePort> ports = effectivePorts(*profile, m_session.plan(), m_nodes[row]);
     const auto httpsPortEntry = std::ranges::find(ports, u"https"_s, &EffectivePort::id);
     const QString text =
         httpsPortEntry == ports.end() ? QString() : QString::number(httpsPortEntry->number);
-    m_httpsPortCache.insert(row, text);
+    m_httpsPortByRow.insert(row, text);
     return text;
 }
 

@@ -45,24 +45,24 @@ public:
     void syncWithSession();
 
 private:
-    void syncNodes(const QList<NodePlan> &nodes);
-    void insertAddedNodes(const QList<NodePlan> &nodes);
-    void removeDeletedNodes(const QList<NodePlan> &nodes);
-    void reorderRows(const QList<NodePlan> &nodes);
+    void updateRowsToMatch(const QList<NodePlan> &nodes);
+    void insertRowsToMatch(const QList<NodePlan> &nodes);
+    void removeRowsToMatch(const QList<NodePlan> &nodes);
+    void reorderRowsToMatch(const QList<NodePlan> &nodes);
     void updateChangedRows(const QList<NodePlan> &nodes);
-    void syncIssues();
+    void reloadCellIssues();
     const Issue *issueAt(const QModelIndex &index) const;
     QVariant displayTextAt(const QModelIndex &index) const;
-    bool holdsGeneratedValue(const QModelIndex &index) const;
+    bool holdsDerivedValue(const QModelIndex &index) const;
     QVariant accessibleText(const QModelIndex &index) const;
     QString httpsPortText(int row) const;
 
     PlanSession &m_session;
     QList<NodePlan> m_nodes;
     /// The most severe issue of each cell, keyed by row * kNodeColumnCount + column.
-    QHash<int, Issue> m_issueByCell;
+    QHash<int, Issue> m_issueByCellNumber;
     /// The text of the HTTPS column, keyed by row. syncWithSession() clears this cache.
-    mutable QHash<int, QString> m_httpsPortCache;
+    mutable QHash<int, QString> m_httpsPortByRow;
 };
 
 } // namespace das

@@ -78,10 +78,10 @@ QStandardItem *newRowStatusItem(const PastedNode &pastedNode, const QList<NodePl
 
 } // namespace
 
-PastePopover::PastePopover(PlanSession &session, QWidget *host)
-    : Popover(host),
+PastePopover::PastePopover(PlanSession &session, QWidget *coveredWidget)
+    : Popover(coveredWidget),
       m_session(session),
-      m_model(new QStandardItemModel(this)),
+      m_previewModel(new QStandardItemModel(this)),
       m_table(new PlanTable(u"pastePreviewTable"_s))
 {
     setObjectName(u"pastePopover"_s);
@@ -90,28 +90,29 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
     m_explanationLabel = new SecondaryLabel;
     column->addWidget(m_explanationLabel);
     m_table->setAccessibleName(tr("Preview"));
-    m_table->setModel(m_model);
+    m_table->setModel(m_previewModel);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
-    connect(m_model, &QStandardItemModel::itemChanged, this, [this](const QStandardItem *item) {
-        // Queue the call, because setColumnTarget() rebuilds the model and must not run while the
-        // cell's editor is still open.
-        QMetaObject::invokeMethod(
-            this,
-            [this, column = item->column(), targetIndex = item->text().toInt()] {
-                setColumnTarget(column, targetIndex);
-            },
-            Qt::QueuedConnection);
-    });
+    connect(m_previewModel, &QStandardItemModel::itemChanged, this,
+            [this](const QStandardItem *item) {
+                // Queue the call, because setColumnTarget() rebuilds the model and must not run
+                // while the cell's editor is still open.
+                QMetaObject::invokeMethod(
+                    this,
+                    [this, column = item->column(), comboBoxIndex = item->text().toInt()] {
+                        setColumnTarget(column, comboBoxIndex);
+                    },
+                    Qt::QueuedConnection);
+            });
     column->addWidget(m_table);
-    column->addLayout(buildPasteModeLayout());
+    column->addLayout(buildUpdateOrAppendChoice());
     column->addLayout(buildFooter());
 }
 
 void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
-    m_pastedTable = analysePaste(m_session.plan(), cells);
-    m_pasteModeButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
+    m_pastedTable = detectPastedColumns(m_session.plan(), cells);
+    m_updateOrAppendGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
     m_titleLabel->setText(
         tr("Paste %n rows", nullptr, static_cast<int>(m_pastedTable.rows.size())));
     m_explanationLabel->setText(
@@ -122,30 +123,30 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
     refresh();
     openAt(anchor, width);
     m_table->fitColumnsToWidth();
-    m_table->setCurrentIndex(m_model->index(0, 1));
+    m_table->setCurrentIndex(m_previewModel->index(0, 1));
 }
 
-QLayout *PastePopover::buildPasteModeLayout()
+QLayout *PastePopover::buildUpdateOrAppendChoice()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_pasteModeWidget = new QWidget;
-    auto *pasteModeLayout = newLayout<QHBoxLayout>(m_pasteModeWidget);
-    m_pasteModeLabel = new QLabel;
-    pasteModeLayout->addWidget(m_pasteModeLabel);
-    m_pasteModeButtonGroup = new QButtonGroup(this);
+    m_updateOrAppendWidget = new QWidget;
+    auto *updateOrAppendLayout = newLayout<QHBoxLayout>(m_updateOrAppendWidget);
+    m_updateOrAppendLabel = new QLabel;
+    updateOrAppendLayout->addWidget(m_updateOrAppendLabel);
+    m_updateOrAppendGroup = new QButtonGroup(this);
     const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_pasteModeButtonGroup->addButton(button, id);
-        pasteModeLayout->addWidget(button);
+        m_updateOrAppendGroup->addButton(button, id);
+        updateOrAppendLayout->addWidget(button);
     };
     addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
     addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_pasteModeButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
+    connect(m_updateOrAppendGroup, &QButtonGroup::idClicked, this, [this](int id) {
         m_pastedTable.updatesExistingNodes = id == 1;
         refresh();
     });
-    row->addWidget(m_pasteModeWidget);
+    row->addWidget(m_updateOrAppendWidget);
     row->addStretch();
     return row;
 }
@@ -167,9 +168,9 @@ QLayout *PastePopover::buildFooter()
     return footer;
 }
 
-void PastePopover::setColumnTarget(int column, int targetIndex)
+void PastePopover::setColumnTarget(int column, int comboBoxIndex)
 {
-    const PasteTarget newTarget = allPasteTargets().value(targetIndex);
+    const PasteTarget newTarget = allPasteTargets().value(comboBoxIndex);
     QList<PasteTarget> &targets = m_pastedTable.targets;
     if (column < 1 || column > targets.size())
         return;
@@ -179,32 +180,32 @@ void PastePopover::setColumnTarget(int column, int targetIndex)
         std::ranges::replace(targets, newTarget, PasteTarget());
     targets[column - 1] = newTarget;
     refresh();
-    m_table->setCurrentIndex(m_model->index(0, column));
+    m_table->setCurrentIndex(m_previewModel->index(0, column));
 }
 
 void PastePopover::refresh()
 {
-    m_pastedNodes = previewPastedNodes(m_session.plan(), m_session.profile(), m_pastedTable);
-    QList<NodeColumn> generatedColumns;
+    m_pastedNodes = convertRowsToNodes(m_session.plan(), m_session.profile(), m_pastedTable);
+    QList<NodeColumn> autoFilledColumns;
     for (const NodeColumn column : {NodeColumn::Id, NodeColumn::Port, NodeColumn::Home}) {
         if (!m_pastedTable.hasColumn(column))
-            generatedColumns.append(column);
+            autoFilledColumns.append(column);
     }
-    m_model->clear();
-    QStringList titles{tr("Action")};
-    titles += m_pastedTable.titles;
-    for (const NodeColumn column : std::as_const(generatedColumns))
-        titles.append(columnTitle(column));
-    m_model->setHorizontalHeaderLabels(titles);
-    appendColumnMappingRow(generatedColumns);
+    m_previewModel->clear();
+    QStringList columnTitles{tr("Action")};
+    columnTitles += m_pastedTable.columnTitles;
+    for (const NodeColumn column : std::as_const(autoFilledColumns))
+        columnTitles.append(columnTitle(column));
+    m_previewModel->setHorizontalHeaderLabels(columnTitles);
+    appendColumnMappingRow(autoFilledColumns);
     for (int row = 0; row < m_pastedNodes.size(); ++row)
-        appendNodeRow(row, generatedColumns);
+        appendNodeRow(row, autoFilledColumns);
     m_table->setVisibleRowRange(2, kMaxVisibleRows);
     m_table->fitColumnsToWidth();
     updateFooter();
 }
 
-void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &generatedColumns)
+void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &autoFilledColumns)
 {
     QStringList targetTitles;
     for (const PasteTarget &target : allPasteTargets())
@@ -220,40 +221,40 @@ void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &generatedColu
     const bool addsNodes = std::ranges::any_of(m_pastedNodes, [this](const PastedNode &pastedNode) {
         return pastedNode.index >= m_session.plan().nodes.size();
     });
-    for (qsizetype i = 0; i < generatedColumns.size(); ++i) {
+    for (qsizetype i = 0; i < autoFilledColumns.size(); ++i) {
         cells.append(newReadOnlyItem(addsNodes ? tr("Generated") : tr("Unchanged")));
         applyGeneratedValueStyle(*cells.last());
     }
-    m_model->appendRow(cells);
+    m_previewModel->appendRow(cells);
 }
 
-void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColumns)
+void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &autoFilledColumns)
 {
     const PastedNode &pastedNode = m_pastedNodes[row];
     const QList<NodePlan> &existingNodes = m_session.plan().nodes;
-    const bool isNew = pastedNode.index >= existingNodes.size();
+    const bool isNewNode = pastedNode.index >= existingNodes.size();
     const bool isRowSkipped = !pastedNode.skipReason.isEmpty();
     QList<QStandardItem *> cells{newRowStatusItem(pastedNode, existingNodes)};
     for (qsizetype i = 0; i < m_pastedTable.targets.size(); ++i) {
         const PasteTarget &target = m_pastedTable.targets[i];
         QStandardItem *item = newReadOnlyItem(m_pastedTable.rows[row].value(i));
-        if (!isRowSkipped && !isNew &&
+        if (!isRowSkipped && !isNewNode &&
             nodesDifferInProperty(target, pastedNode.node, existingNodes[pastedNode.index]))
             item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         if (target == PasteTarget() || isRowSkipped)
             applyMutedTextStyle(*item);
         cells.append(item);
     }
-    for (const NodeColumn column : generatedColumns) {
+    for (const NodeColumn column : autoFilledColumns) {
         cells.append(newReadOnlyItem(isRowSkipped ? QString() : cellText(pastedNode.node, column)));
-        const bool isGeneratedValue =
-            isNew || cells.last()->text() != cellText(existingNodes[pastedNode.index], column);
-        if (isGeneratedValue)
+        const bool isAutoFilled =
+            isNewNode || cells.last()->text() != cellText(existingNodes[pastedNode.index], column);
+        if (isAutoFilled)
             applyGeneratedValueStyle(*cells.last());
         else
             applyMutedTextStyle(*cells.last());
     }
-    m_model->appendRow(cells);
+    m_previewModel->appendRow(cells);
 }
 
 void PastePopover::updateFooter()
@@ -277,9 +278,9 @@ void PastePopover::updateFooter()
     m_acceptButton->setEnabled(addedNodeCount + changedNodeCount > 0);
     m_generatedValuesLabel->setVisible(addedNodeCount > 0);
     const bool hasNodeNameColumn = m_pastedTable.hasColumn(NodeColumn::Id);
-    m_pasteModeLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
-                                                : tr("If a node exists:"));
-    m_pasteModeWidget->setVisible(!existingNodes.isEmpty());
+    m_updateOrAppendLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
+                                                     : tr("If a node exists:"));
+    m_updateOrAppendWidget->setVisible(!existingNodes.isEmpty());
 }
 
 void PastePopover::accept()

@@ -19,7 +19,7 @@ class PastePopover : public Popover {
     Q_OBJECT
 
 public:
-    PastePopover(PlanSession &session, QWidget *host);
+    PastePopover(PlanSession &session, QWidget *coveredWidget);
 
     /// Shows the preview of `cells` next to `anchor`. `width` is in pixels.
     void openFor(const QList<QStringList> &cells, QWidget *anchor, int width);
@@ -32,12 +32,12 @@ protected:
     void accept() override;
 
 private:
-    QLayout *buildPasteModeLayout();
+    QLayout *buildUpdateOrAppendChoice();
     QLayout *buildFooter();
-    void setColumnTarget(int column, int targetIndex);
+    void setColumnTarget(int column, int comboBoxIndex);
     void refresh();
-    void appendColumnMappingRow(const QList<NodeColumn> &generatedColumns);
-    void appendNodeRow(int row, const QList<NodeColumn> &generatedColumns);
+    void appendColumnMappingRow(const QList<NodeColumn> &autoFilledColumns);
+    void appendNodeRow(int row, const QList<NodeColumn> &autoFilledColumns);
     void updateFooter();
 
     PlanSession &m_session;
@@ -45,11 +45,11 @@ private:
     QList<PastedNode> m_pastedNodes;
     QLabel *m_titleLabel = nullptr;
     QLabel *m_explanationLabel = nullptr;
-    QStandardItemModel *m_model;
+    QStandardItemModel *m_previewModel;
     PlanTable *m_table;
-    QWidget *m_pasteModeWidget = nullptr;
-    QLabel *m_pasteModeLabel = nullptr;
-    QButtonGroup *m_pasteModeButtonGroup = nullptr;
+    QWidget *m_updateOrAppendWidget = nullptr;
+    QLabel *m_updateOrAppendLabel = nullptr;
+    QButtonGroup *m_updateOrAppendGroup = nullptr;
     QLabel *m_generatedValuesLabel = nullptr;
     QPushButton *m_acceptButton = nullptr;
 };

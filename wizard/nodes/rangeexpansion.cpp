@@ -11,14 +11,15 @@ namespace das {
 
 namespace {
 
-tl::unexpected<Error> rangeError(const QString &message, qsizetype position)
+tl::unexpected<Error> rangeError(const QString &message, qsizetype offsetInInput)
 {
-    return fail(Text::tr("%1, at character %2").arg(message, QString::number(position + 1)));
+    return fail(Text::tr("%1, at character %2").arg(message, QString::number(offsetInInput + 1)));
 }
 
-tl::unexpected<Error> tooManyValuesError(qsizetype position)
+tl::unexpected<Error> tooManyValuesError(qsizetype offsetInInput)
 {
-    return rangeError(Text::tr("The range has more than %1 nodes").arg(kMaxRangeSize), position);
+    return rangeError(Text::tr("The range has more than %1 nodes").arg(kMaxRangeSize),
+                      offsetInInput);
 }
 
 bool isDigits(QStringView text)
@@ -28,7 +29,7 @@ bool isDigits(QStringView text)
 }
 
 /// Expands one comma-separated item within brackets: a single number or a range such as "1-3".
-Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype position)
+Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype offsetInInput)
 {
     const qsizetype hyphenIndex = numberRange.indexOf(u'-');
     const QStringView first = hyphenIndex < 0 ? numberRange : numberRange.first(hyphenIndex);
@@ -37,20 +38,20 @@ Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype positio
     if (!isDigits(first))
         return rangeError(first.isEmpty() ? Text::tr("A number is missing")
                                           : Text::tr("\"%1\" is not a number").arg(first),
-                          position);
+                          offsetInInput);
     if (!isDigits(lastNumberText))
         return rangeError(lastNumberText.isEmpty()
                               ? Text::tr("The end of the range is missing")
                               : Text::tr("\"%1\" is not a number").arg(lastNumberText),
-                          position + hyphenIndex + 1);
+                          offsetInInput + hyphenIndex + 1);
     const int from = first.toInt();
     const int to = lastNumberText.toInt();
     if (to < from)
         return rangeError(
             Text::tr("The range ends before it begins: %1 is less than %2").arg(to).arg(from),
-            position);
+            offsetInInput);
     if (to - from >= kMaxRangeSize)
-        return tooManyValuesError(position);
+        return tooManyValuesError(offsetInInput);
     // A leading zero pads all numbers to the width of the first number.
     const int width = first.startsWith(u'0') ? static_cast<int>(first.size()) : 0;
     QStringList values;
@@ -59,11 +60,11 @@ Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype positio
     return values;
 }
 
-Result<QStringList> expandBracket(QStringView bracketContent, qsizetype position)
+Result<QStringList> expandBracket(QStringView bracketContent, qsizetype offsetInInput)
 {
     QStringList values;
     for (const QStringView numberRange : bracketContent.split(u',')) {
-        const qsizetype offset = position + (numberRange.data() - bracketContent.data());
+        const qsizetype offset = offsetInInput + (numberRange.data() - bracketContent.data());
         const Result<QStringList> expandedValues = expandNumberRange(numberRange.trimmed(), offset);
         if (!expandedValues)
             return expandedValues;
@@ -72,8 +73,9 @@ Result<QStringList> expandBracket(QStringView bracketContent, qsizetype position
     return values;
 }
 
-/// Expands one pattern. `position` is the pattern's offset in the input, used in error messages.
-Result<QStringList> expandPattern(QStringView pattern, qsizetype position)
+/// Expands one pattern. `offsetInInput` is the pattern's offset in the input, used in error
+/// messages.
+Result<QStringList> expandPattern(QStringView pattern, qsizetype offsetInInput)
 {
     QStringList values{QString()};
     const auto appendSuffixes = [&values](const QStringList &suffixes) {
@@ -90,21 +92,21 @@ Result<QStringList> expandPattern(QStringView pattern, qsizetype position)
             offset, (openBracketIndex < 0 ? pattern.size() : openBracketIndex) - offset);
         if (const qsizetype strayBracketIndex = literalText.indexOf(u']'); strayBracketIndex >= 0)
             return rangeError(Text::tr("The bracket \"[\" is missing"),
-                              position + offset + strayBracketIndex);
+                              offsetInInput + offset + strayBracketIndex);
         appendSuffixes({literalText.toString()});
         if (openBracketIndex < 0)
             break;
         const qsizetype closeBracketIndex = pattern.indexOf(u']', openBracketIndex);
         if (closeBracketIndex < 0)
             return rangeError(Text::tr("The bracket \"]\" is missing"),
-                              position + openBracketIndex);
+                              offsetInInput + openBracketIndex);
         const Result<QStringList> suffixes = expandBracket(
             pattern.sliced(openBracketIndex + 1, closeBracketIndex - openBracketIndex - 1),
-            position + openBracketIndex + 1);
+            offsetInInput + openBracketIndex + 1);
         if (!suffixes)
             return suffixes;
         if (values.size() * suffixes->size() > kMaxRangeSize)
-            return tooManyValuesError(position + openBracketIndex);
+            return tooManyValuesError(offsetInInput + openBracketIndex);
         appendSuffixes(*suffixes);
         offset = closeBracketIndex + 1;
     }
@@ -118,7 +120,7 @@ bool isPatternSeparator(QChar c)
 
 } // namespace
 
-Result<QStringList> expandRange(const QString &text)
+Result<QStringList> expandRangePatterns(const QString &text)
 {
     QStringList values;
     qsizetype patternStart = 0;

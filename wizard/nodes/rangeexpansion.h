@@ -7,7 +7,7 @@
 
 namespace das {
 
-/// The maximum number of values that expandRange() returns.
+/// The maximum number of values that expandRangePatterns() returns.
 inline constexpr qsizetype kMaxRangeSize = 1000;
 
 /// Expands range patterns: "das[1-3].example.org" yields das1.example.org to das3.example.org.
@@ -18,6 +18,6 @@ inline constexpr qsizetype kMaxRangeSize = 1000;
 ///
 /// Fails on a syntax error, a descending range or more than kMaxRangeSize values. The error message
 /// includes the character position.
-Result<QStringList> expandRange(const QString &text);
+Result<QStringList> expandRangePatterns(const QString &text);
 
 } // namespace das

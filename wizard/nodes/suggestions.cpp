@@ -44,11 +44,11 @@ QString toDatabaseIdentifier(QString id)
 
 /// Replaces `from` with `to` wherever a word in `text` ends in `from`. For example, replacing
 /// "node1" changes "dasnode1" but not "node10". Returns a null string if nothing was replaced.
-QString withWordEndingReplaced(const QString &text, const QString &from, const QString &to)
+QString withWordSuffixReplaced(const QString &text, const QString &from, const QString &to)
 {
-    // A search text shorter than this must match a whole word, so that the node ID "a" does not
+    // If `from` is shorter than this, it must match a whole word, so that the node ID "a" does not
     // match the end of "data".
-    constexpr qsizetype kMinSuffixLength = 3;
+    constexpr qsizetype kMinPartialMatchLength = 3;
     const auto isAlphanumericAt = [&text](qsizetype position) {
         return position >= 0 && position < text.size() && text[position].isLetterOrNumber();
     };
@@ -58,7 +58,7 @@ QString withWordEndingReplaced(const QString &text, const QString &from, const Q
     while (position >= 0) {
         const qsizetype end = position + from.size();
         if (!isAlphanumericAt(end) &&
-            (from.size() >= kMinSuffixLength || !isAlphanumericAt(position - 1))) {
+            (from.size() >= kMinPartialMatchLength || !isAlphanumericAt(position - 1))) {
             result += QStringView(text).sliced(endOfLastMatch, position - endOfLastMatch);
             result += to;
             endOfLastMatch = end;
@@ -68,7 +68,7 @@ QString withWordEndingReplaced(const QString &text, const QString &from, const Q
     return endOfLastMatch == 0 ? QString() : result + text.sliced(endOfLastMatch);
 }
 
-QStringList collectNodeValues(const ClusterPlan &plan, QString NodePlan::*member)
+QStringList memberOfEachNode(const ClusterPlan &plan, QString NodePlan::*member)
 {
     QStringList values;
     for (const NodePlan &node : plan.nodes)
@@ -81,7 +81,7 @@ QStringList collectNodeValues(const ClusterPlan &plan, QString NodePlan::*member
 ///
 /// Returns an empty string if the analyzers use different folders, or if a node at `address`
 /// already uses that folder.
-QString commonAnalyzerFolder(const ClusterPlan &plan, const QString &address)
+QString reusableAnalyzerFolder(const ClusterPlan &plan, const QString &address)
 {
     const QList<NodePlan> analyzers = plan.nodesWith(Role::Analyzer);
     if (analyzers.isEmpty() || haveDifferentHomePaths(analyzers))
@@ -115,8 +115,8 @@ QString incrementedAddress(const QString &address, int increment)
     if (!isIpv4(address))
         return incrementedName(address, increment);
     quint32 number = 0;
-    for (const QString &part : address.split(u'.'))
-        number = number * 256 + part.toUInt();
+    for (const QString &octetText : address.split(u'.'))
+        number = number * 256 + octetText.toUInt();
     for (int i = 0; i < increment; ++i) {
         do
             ++number;
@@ -147,13 +147,13 @@ QString firstUnusedName(const QString &name, const QStringList &usedNames)
 
 QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id)
 {
-    return firstUnusedName(id, collectNodeValues(plan, &NodePlan::id));
+    return firstUnusedName(id, memberOfEachNode(plan, &NodePlan::id));
 }
 
 QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId)
 {
-    const QString textWithNewId = withWordEndingReplaced(text, fromId, toId);
-    return textWithNewId.isNull() ? withWordEndingReplaced(text, toDatabaseIdentifier(fromId),
+    const QString textWithNewId = withWordSuffixReplaced(text, fromId, toId);
+    return textWithNewId.isNull() ? withWordSuffixReplaced(text, toDatabaseIdentifier(fromId),
                                                            toDatabaseIdentifier(toId))
                                   : textWithNewId;
 }
@@ -188,7 +188,7 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
 void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
 {
     if (node.home.isEmpty() && node.roles.testFlag(Role::Analyzer))
-        node.home = commonAnalyzerFolder(plan, node.ip);
+        node.home = reusableAnalyzerFolder(plan, node.ip);
     for (QString NodePlan::*member : {&NodePlan::hostName, &NodePlan::managementHostName,
                                       &NodePlan::database, &NodePlan::home}) {
         if ((node.*member).isEmpty())
@@ -196,13 +196,13 @@ void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode
     }
     if (node.database.isEmpty() && !templateNode.database.isEmpty())
         node.database = firstUnusedName(incrementedName(templateNode.database, 1),
-                                        collectNodeValues(plan, &NodePlan::database));
+                                        memberOfEachNode(plan, &NodePlan::database));
     if (node.home.isEmpty())
         // Continue the numbering of the installation folders: /opt/das1 becomes /opt/das2.
         node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
-    // Generate the remaining empty values from the node's ID and address. Host names are never
+    // Derive any value that is still empty from the node's ID and address. Host names are never
     // guessed by counting up ("web1" to "web2"), because that could name an unrelated host.
     fillDerivedValues(plan, node);
 }

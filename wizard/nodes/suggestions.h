@@ -10,15 +10,15 @@
 
 namespace das {
 
-/// Returns `text` with its number increased by `increment`: "das1" becomes "das2", and
-/// "das09.example.org" becomes "das10.example.org". Text without a number counts as number 1, so
-/// "das.example.org" becomes "das2.example.org".
+/// Returns `text` with its number increased by `increment`. With an increment of 1, "das1" becomes
+/// "das2" and "das09.example.org" becomes "das10.example.org". If `text` has no number, one is
+/// added: "das.example.org" becomes "das2.example.org".
 QString incrementedName(const QString &text, int increment);
-/// Returns the IPv4 address `increment` after `address`, skipping addresses that end in .0 or .255.
+/// Adds `increment` to the IPv4 address `address`, skipping addresses that end in .0 or .255.
 /// Text that is not an IPv4 address is passed to incrementedName().
 QString incrementedAddress(const QString &address, int increment);
-/// Returns `folder` with its trailing number increased by `increment`, as in /opt/das1. Returns
-/// `folder` unchanged if it ends in a dotted version number or in no number.
+/// Returns `folder` with its trailing number increased by `increment`: /opt/das1 becomes /opt/das2.
+/// Returns `folder` unchanged if it ends in a dotted version number or in no number.
 QString incrementedFolder(const QString &folder, int increment);
 /// Returns `name`, incremented as often as needed to differ from all `usedNames`, ignoring case.
 QString firstUnusedName(const QString &name, const QStringList &usedNames);

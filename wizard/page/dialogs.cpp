@@ -69,15 +69,16 @@ QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &
     return box;
 }
 
-void showQuestion(QMessageBox *box, const QString &acceptText, QMessageBox::ButtonRole acceptRole,
-                  const QString &rejectText, const std::function<void(bool)> &onAnswer)
+void openWithTwoButtons(QMessageBox *box, const QString &acceptText,
+                        QMessageBox::ButtonRole acceptRole, const QString &rejectText,
+                        const std::function<void(bool)> &reportIsAccepted)
 {
     QPushButton *acceptButton = box->addButton(acceptText, acceptRole);
     QPushButton *rejectButton = box->addButton(rejectText, QMessageBox::RejectRole);
     box->setDefaultButton(acceptRole == QMessageBox::DestructiveRole ? rejectButton : acceptButton);
     box->setEscapeButton(rejectButton);
-    QObject::connect(box, &QMessageBox::finished, box, [box, acceptButton, onAnswer] {
-        onAnswer(box->clickedButton() == acceptButton);
+    QObject::connect(box, &QMessageBox::finished, box, [box, acceptButton, reportIsAccepted] {
+        reportIsAccepted(box->clickedButton() == acceptButton);
     });
     box->open();
 }
@@ -102,7 +103,8 @@ void Dialogs::saveFile(const QString &title, const QString &filter, const QStrin
     dialog->setDefaultSuffix(QFileInfo(suggestedName).suffix());
     showFileDialog(dialog, fileCategory, callback);
     dialog->selectFile(suggestedName);
-    // Select the base name so that typing replaces it. Qt's non-native dialog selects nothing.
+    // Select the file name without its extension, so that typing replaces it. Qt's non-native
+    // dialog selects nothing by default.
     if (auto *fileNameEdit = dialog->findChild<QLineEdit *>(u"fileNameEdit"_s))
         fileNameEdit->setSelection(0, int(QFileInfo(suggestedName).completeBaseName().size()));
 }
@@ -140,15 +142,15 @@ void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAn
 void Dialogs::ask(const QString &text, const QString &detail, const QString &acceptText,
                   const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    showQuestion(newMessageBox(m_window, text, detail), acceptText, QMessageBox::AcceptRole,
-                 rejectText, callback);
+    openWithTwoButtons(newMessageBox(m_window, text, detail), acceptText, QMessageBox::AcceptRole,
+                       rejectText, callback);
 }
 
 void Dialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
                       const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    showQuestion(newMessageBox(m_window, text, detail), acceptText, QMessageBox::DestructiveRole,
-                 rejectText, callback);
+    openWithTwoButtons(newMessageBox(m_window, text, detail), acceptText,
+                       QMessageBox::DestructiveRole, rejectText, callback);
 }
 
 void Dialogs::showText(const QString &text, const QString &detail)

@@ -34,7 +34,7 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
     : m_session(session),
       m_heading(std::move(heading)),
       m_subtitle(std::move(subtitle)),
-      m_settingPathPrefixes(std::move(settingPathPrefixes))
+      m_editedSettingPrefixes(std::move(settingPathPrefixes))
 {
     // Set the background role explicitly. Otherwise, labels would inherit QPalette::Base from
     // QWizard and be drawn in the text colour of input fields.
@@ -52,14 +52,14 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
 
 QList<Issue> PlanPage::pageIssues() const
 {
-    return m_session.issuesForSettings(m_settingPathPrefixes);
+    return m_session.issuesForSettings(m_editedSettingPrefixes);
 }
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
     QList<Issue> issues = m_session.missingValueIssues();
     issues.removeIf([this](const Issue &issue) {
-        return !matchesAnySettingPrefix(issue.where, m_settingPathPrefixes);
+        return !matchesAnySettingPrefix(issue.where, m_editedSettingPrefixes);
     });
     return issues;
 }
@@ -103,7 +103,7 @@ QList<QWidget *> PlanPage::tabStops() const
 void PlanPage::reload()
 {
     load(m_session.plan());
-    emit reloaded();
+    emit widgetsReloaded();
 }
 
 Dialogs &PlanPage::dialogs() const
@@ -118,7 +118,7 @@ void PlanPage::testConnections()
         m_connectionPanel->startTests();
 }
 
-void PlanPage::focusConnectionTest()
+void PlanPage::focusConnectionTestButton()
 {
     if (m_connectionPanel == nullptr)
         return;
@@ -152,7 +152,7 @@ IssueStrip *PlanPage::newIssueStrip(const QStringList &settingPathPrefixes,
 {
     auto *issueStrip = new IssueStrip(m_session, settingPathPrefixes, this);
     issueStrip->setObjectName(objectName);
-    connect(issueStrip, &IssueStrip::activated, this, &PlanPage::focusField);
+    connect(issueStrip, &IssueStrip::issueActivated, this, &PlanPage::focusField);
     connect(issueStrip, &IssueStrip::fixApplied, this, &PlanPage::focusField);
     return issueStrip;
 }

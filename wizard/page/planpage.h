@@ -66,14 +66,14 @@ public:
              QStringList settingPathPrefixes);
 
     const QString &heading() const { return m_heading; }
-    const QStringList &settingPathPrefixes() const { return m_settingPathPrefixes; }
+    const QStringList &settingPathPrefixes() const { return m_editedSettingPrefixes; }
     /// Returns the validation issues of the settings on this page, errors first.
     QList<Issue> pageIssues() const;
     /// Returns the issues of this page's required fields that the user has not filled in yet.
     QList<Issue> missingValueIssues() const;
 
-    /// Returns true if the user may continue: the page has no errors, no missing values and no
-    /// other reason to block the Next button.
+    /// Returns true if the user may continue: the page has no errors and no missing values, and
+    /// reasonNotReady() is empty.
     ///
     /// Do not emit completeChanged() when the result changes, because QWizard reacts by hiding and
     /// showing the whole window.
@@ -86,8 +86,8 @@ public:
     /// Returns this page's summary for the side panel's list of steps, such as "2 Spark masters".
     /// The summary does not include the page's validation issues.
     virtual StepStatus status() const = 0;
-    /// Returns why the user cannot continue although the page has no validation errors, such as
-    /// "Choose a supported pack". Returns an empty string if nothing else blocks the user.
+    /// Returns a message that explains why the user cannot continue although the page has no
+    /// validation errors, such as an unsupported product pack. Returns an empty string otherwise.
     virtual QString reasonNotReady() const { return {}; }
     /// Focuses the field for the plan setting `planKey`, such as "cluster/domain". Returns false if
     /// the page has no such field.
@@ -98,7 +98,7 @@ public:
     /// Starts the connection tests of this page. The shortcut is Ctrl+T.
     virtual void testConnections();
     /// Scrolls to the button that starts the connection tests and focuses it, if the page has one.
-    virtual void focusConnectionTest();
+    virtual void focusConnectionTestButton();
     /// Called when the user presses F8 or Shift+F8. A page can override it to step through its own
     /// items, such as changed files. If it returns false, the wizard steps through the issues.
     virtual bool goToNextItem(bool /*forward*/) { return false; }
@@ -114,14 +114,14 @@ public:
     /// calls this function when it adds the page.
     void setDialogs(Dialogs &dialogs) { m_dialogs = &dialogs; }
     Dialogs &dialogs() const;
-    /// Loads the current plan into the widgets and emits reloaded(). This happens automatically
-    /// when the plan or its issues change while the page is visible.
+    /// Loads the current plan into the widgets and emits widgetsReloaded(). This happens
+    /// automatically when the plan or its issues change while the page is visible.
     void reload();
 
 signals:
     /// Emitted when status() or reasonNotReady() changes although the plan has not changed.
     void statusChanged();
-    void reloaded();
+    void widgetsReloaded();
     /// Asks the wizard to focus the field for the plan setting `planKey`, such as "cluster/domain".
     /// The field may be on another page.
     void goToFieldRequested(const QString &planKey);
@@ -146,8 +146,8 @@ protected:
     QVBoxLayout *body() const { return m_bodyLayout; }
     /// Returns the layout beside the title, for buttons that apply to the whole page.
     QHBoxLayout *headerButtonLayout() const { return m_headerButtonLayout; }
-    /// Adds a form to `layout`, or to the page's main layout if `layout` is nullptr. The form takes
-    /// all remaining space, and focusField() looks for fields in it.
+    /// Adds a form to `layout`, or to body() if `layout` is nullptr. The form takes all remaining
+    /// space, and focusField() looks for fields in it.
     Form *addForm(QVBoxLayout *layout = nullptr);
     /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
     ConnectionPanel *addConnectionPanel(const ConnectionPanelOptions &setup);
@@ -165,7 +165,7 @@ private:
     PlanSession &m_session;
     QString m_heading;
     QString m_subtitle;
-    QStringList m_settingPathPrefixes;
+    QStringList m_editedSettingPrefixes;
     Dialogs *m_dialogs = nullptr;
     QWidget *m_titleLabel = nullptr;
     QHBoxLayout *m_headerButtonLayout = nullptr;

@@ -126,7 +126,7 @@ ChangeTree::ChangeTree(ChangeTreeModel &changes) : m_changes(changes)
     setIndentation(Grid(this).lines(4.0 / 5));
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    keepItemViewPaletteApplied(*this);
+    usePaleSelectionColour(*this);
 }
 
 void ChangeTree::search(const QString &text)

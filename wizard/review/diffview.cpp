@@ -231,7 +231,7 @@ void DiffView::mark(int row, qsizetype start, qsizetype length, const QColor &co
 
 void DiffView::applyFont()
 {
-    setFont(fixedFont());
+    setFont(monospaceFont());
     placeGutter();
 }
 

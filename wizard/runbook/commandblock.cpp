@@ -39,12 +39,12 @@ CommandBlock::CommandBlock(const QList<NodeCommand> &commands, QWidget *parent) 
         if (!command.node.isEmpty()) {
             auto *node = new QLabel(command.node);
             node->setTextFormat(Qt::PlainText);
-            node->setFont(fixedFont());
+            node->setFont(monospaceFont());
             table->addWidget(node, row, 0, Qt::AlignTop);
         }
         auto *line = new QLabel(command.command);
         line->setTextFormat(Qt::PlainText);
-        line->setFont(fixedFont());
+        line->setFont(monospaceFont());
         line->setWordWrap(true);
         line->setTextInteractionFlags(Qt::TextSelectableByMouse);
         table->addWidget(line, row, command.node.isEmpty() ? 0 : 1, 1,
@@ -65,7 +65,7 @@ CommandBlock::CommandBlock(const QString &text, const QString &name, QWidget *pa
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setTabChangesFocus(true);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setFont(fixedFont());
+    m_text->setFont(monospaceFont());
     m_text->setAccessibleName(name);
     m_text->document()->setDocumentMargin(kTextMargin);
     m_text->viewport()->setAutoFillBackground(false); // the frame of the focus is below it

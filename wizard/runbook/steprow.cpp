@@ -157,8 +157,8 @@ QWidget *StepRow::makeContent()
     int indent = grid.lines(2.0 / 3);
     for (const int part : {0, 1}) // below the title
         indent += head->itemAt(part)->sizeHint().width() + head->spacing();
-    layout->setContentsMargins(
-        directionalMargins(indent, grid.lines(1.0 / 3), grid.lines(2.0 / 3), grid.lines(1.0 / 2)));
+    layout->setContentsMargins(marginsMirroredForRtl(indent, grid.lines(1.0 / 3),
+                                                     grid.lines(2.0 / 3), grid.lines(1.0 / 2)));
     auto *top = newLayout<QHBoxLayout>();
     top->addWidget(new SecondaryLabel(m_step.note), 1);
     if (const qsizetype count = m_step.commands.size(); count > 1) {

@@ -80,7 +80,7 @@ RowsModel<ImportSummaryRow> *ImportIssues::addSettings(const QString &objectName
     auto *model = new RowsModel<ImportSummaryRow>(columns, this);
     auto *table = new PlanTable(objectName);
     table->setModel(model);
-    table->setMinimumColumnWidths({34, 30, 14, 16});
+    table->setMinColumnChars({34, 30, 14, 16});
     table->setVisibleRowRange(kMaxTableRows, kMaxTableRows);
     m_tabs->addTab(table, {});
     return model;
@@ -147,7 +147,7 @@ void ImportIssues::copyAll() const
 {
     QString text;
     for (const IssueRow &row : m_list->rows())
-        text += row.reportLine + u'\n';
+        text += row.clipboardText + u'\n';
     QGuiApplication::clipboard()->setText(text);
 }
 

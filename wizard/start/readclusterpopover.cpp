@@ -67,7 +67,7 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     layout->addWidget(m_homesText);
     layout->addWidget(m_homes);
     layout->addLayout(buildFooter(), 1);
-    connect(m_homes, &PathList::addRequested, this, &ReadClusterPopover::addFolderRequested);
+    connect(m_homes, &PathList::addPathRequested, this, &ReadClusterPopover::addFolderRequested);
     connect(m_homes, &PathList::pathsRemoved, this, &ReadClusterPopover::stop);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ReadClusterPopover::endReading);
     connect(this, &Popover::closed, this, &ReadClusterPopover::stop);

@@ -12,9 +12,10 @@ class CellDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    enum Role : int {
-        ChoicesRole = Qt::UserRole + 1, ///< A QStringList of choices. If empty, edit as text.
-        IsPasswordRole,                 ///< A bool. If true, the editor hides the typed text.
+    enum ItemDataRole : int {
+        /// The combo box items as a QStringList. If it is empty, the editor is a line edit.
+        ChoicesRole = Qt::UserRole + 1,
+        IsPasswordRole, ///< A bool. If true, the editor hides the typed text.
     };
 
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -28,8 +29,8 @@ public:
                    const QModelIndex &index) override;
 
 protected:
-    /// Adds a drop-down arrow to cells that are edited with a combo box. Also elides text at the
-    /// end if it contains spaces, because such text is usually a phrase and not a path.
+    /// Adds a drop-down arrow to cells that are edited with a combo box. Text that contains spaces
+    /// is elided at the end instead of in the middle, because it is usually a phrase, not a path.
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 };
 

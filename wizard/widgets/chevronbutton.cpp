@@ -45,7 +45,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
     const qreal radius = grid.lines(1.0 / 6);
     if (isEnabled() && (underMouse() || isDown())) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(isDown() ? selectionTint(palette()) : hoverTint(palette()));
+        painter.setBrush(isDown() ? selectionTint(palette()) : hoverBackgroundColour(palette()));
         painter.drawRoundedRect(rect(), radius, radius);
     }
     if (hasFocus()) {

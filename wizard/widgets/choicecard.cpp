@@ -15,7 +15,7 @@ namespace das {
 
 ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
                        QWidget *picture, QWidget *parent)
-    : Panel(parent, Surface::Choice),
+    : Panel(parent, Background::ThemeDependent),
       m_radioButton(new QRadioButton(title))
 {
     const Grid grid(this);
@@ -34,12 +34,13 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
     const QStyle *widgetStyle = style();
     const int explanationIndent = widgetStyle->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
                                   widgetStyle->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
-    explanationLabel->setContentsMargins(directionalMargins(explanationIndent, 0, 0, 0));
+    explanationLabel->setContentsMargins(marginsMirroredForRtl(explanationIndent, 0, 0, 0));
     explanationLabel->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     layout->addWidget(explanationLabel);
     layout->addStretch();
     connect(m_radioButton, &QRadioButton::clicked, this, &ChoiceCard::chosen);
-    connect(m_radioButton, &QRadioButton::toggled, this, [this](bool on) { setHighlighted(on); });
+    connect(m_radioButton, &QRadioButton::toggled, this,
+            [this](bool checked) { setHighlighted(checked); });
 }
 
 QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
@@ -58,9 +59,9 @@ bool ChoiceCard::isChosen() const
     return m_radioButton->isChecked();
 }
 
-void ChoiceCard::setChosen(bool on)
+void ChoiceCard::setChosen(bool checked)
 {
-    m_radioButton->setChecked(on);
+    m_radioButton->setChecked(checked);
 }
 
 void ChoiceCard::mousePressEvent(QMouseEvent *event)

@@ -20,7 +20,7 @@ public:
     static QLayout *createRow(const QList<ChoiceCard *> &cards);
 
     bool isChosen() const;
-    void setChosen(bool on);
+    void setChosen(bool checked);
     QRadioButton *button() const { return m_radioButton; }
 
 signals:

@@ -152,15 +152,15 @@ QList<QWidget *> tabStopsIn(const QWidget &container)
     return tabStops;
 }
 
-void keepItemViewPaletteApplied(QAbstractItemView &view)
+void usePaleSelectionColour(QAbstractItemView &view)
 {
     new ItemViewPaletteUpdater(view);
 }
 
 QString withoutMnemonic(QString text)
 {
-    static const QRegularExpression appendedMnemonicPattern(u"\\(&.\\)"_s);
-    return text.remove(appendedMnemonicPattern).remove(u'&');
+    static const QRegularExpression bracketedMnemonicPattern(u"\\(&.\\)"_s);
+    return text.remove(bracketedMnemonicPattern).remove(u'&');
 }
 
 } // namespace das

@@ -43,14 +43,14 @@ QWidget *newSeparator();
 /// Creates a semi-bold section heading. `scale` is relative to the application's font size.
 QLabel *newHeading(const QString &text, qreal scale = 1);
 
-/// Creates a layout without margins. `spacing` is in line heights (see Grid). `parent` is the
-/// widget to lay out, or nullptr for a nested layout.
+/// Creates a layout without margins. `spacingInLines` is in line heights (see Grid). `parent` is
+/// the widget to lay out, or nullptr for a nested layout.
 template <typename Layout>
-Layout *newLayout(QWidget *parent = nullptr, qreal spacing = 1.0 / 2)
+Layout *newLayout(QWidget *parent = nullptr, qreal spacingInLines = 1.0 / 2)
 {
     auto *layout = new Layout(parent);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(Grid(QApplication::font()).lines(spacing));
+    layout->setSpacing(Grid(QApplication::font()).lines(spacingInLines));
     return layout;
 }
 
@@ -68,7 +68,7 @@ QList<QWidget *> tabStopsIn(const QWidget &container);
 
 /// Gives the selected items of `view` a pale background (see itemViewPalette()), and reapplies that
 /// palette whenever the application's palette changes.
-void keepItemViewPaletteApplied(QAbstractItemView &view);
+void usePaleSelectionColour(QAbstractItemView &view);
 
 /// Returns `text` without its mnemonic: "&Save" becomes "Save". Also removes an appended mnemonic
 /// such as "(&S)", which Chinese and Japanese translations use.

@@ -15,7 +15,8 @@ public:
     explicit ElidedLabel(int maxLines, TextColour textColour = TextColour::Text,
                          QFont::Weight weight = QFont::Normal, QWidget *parent = nullptr);
 
-    /// Sets the text. If `toolTip` is empty, the label shows elided text in full as its tool tip.
+    /// Sets the text. If `toolTip` is empty and the text does not fit, the full text is the tool
+    /// tip.
     void setText(const QString &text, const QString &toolTip = {});
     const QString &text() const { return m_text; }
 

@@ -14,8 +14,8 @@ constexpr int kIconSize = 32;
 } // namespace
 
 EmptyState::EmptyState(const QString &iconName, const QString &headline, const QString &description,
-                       QWidget *viewport)
-    : QWidget(viewport),
+                       QWidget *tableViewport)
+    : QWidget(tableViewport),
       m_buttonLayout(newLayout<QHBoxLayout>())
 {
     const Grid grid(this);
@@ -37,8 +37,8 @@ EmptyState::EmptyState(const QString &iconName, const QString &headline, const Q
     layout->addSpacing(grid.lines(1.0 / 3));
     layout->addLayout(row);
     layout->addStretch();
-    viewport->installEventFilter(this);
-    setGeometry(viewport->rect());
+    tableViewport->installEventFilter(this);
+    setGeometry(tableViewport->rect());
 }
 
 bool EmptyState::eventFilter(QObject *watched, QEvent *event)

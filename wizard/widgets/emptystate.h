@@ -13,7 +13,7 @@ class EmptyState : public QWidget {
 
 public:
     EmptyState(const QString &iconName, const QString &headline, const QString &description,
-               QWidget *viewport);
+               QWidget *tableViewport);
 
     /// Returns the centred layout to which the caller adds buttons.
     QHBoxLayout *buttons() const { return m_buttonLayout; }

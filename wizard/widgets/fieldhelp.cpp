@@ -49,7 +49,7 @@ void setHelp(QWidget &field, const QString &text)
     field.setToolTip(wrappedForToolTip(text));
 }
 
-QVariant columnHelpHeaderData(const QString &text, int role)
+QVariant headerDataForHelp(const QString &text, int role)
 {
     switch (role) {
     case Qt::ToolTipRole:

@@ -40,14 +40,14 @@ FieldIssue::FieldIssue(QWidget *parent)
     QWidget::hide();
 }
 
-void FieldIssue::show(const Issue &issue)
+void FieldIssue::showIssue(const Issue &issue)
 {
     const bool isNew = std::exchange(m_ruleId, issue.id) != issue.id;
     m_icon->setIcon(iconNameOf(issue.severity));
     m_message = issue.message;
     m_text->setText(withAdvice(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);
-    m_whyButton->setRule(issue.id);
+    m_whyButton->setRuleId(issue.id);
     setFixButtonText(*m_fixButton, issue.fix.label);
     m_fixButton->setVisible(issue.fix.apply != nullptr);
     setVisible(true);

@@ -20,7 +20,7 @@ class FieldIssue : public QWidget {
 public:
     explicit FieldIssue(QWidget *parent = nullptr);
 
-    void show(const Issue &issue);
+    void showIssue(const Issue &issue);
     /// Returns the ID of the validation rule that reported the displayed issue, or an empty string
     /// if no issue is displayed.
     const QString &ruleId() const { return m_ruleId; }

@@ -30,9 +30,9 @@ Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_sessi
     content->setMaximumWidth(Grid(this).lines(kMaxWidthInLineHeights));
     setWidget(content);
     content->setAutoFillBackground(false);
-    m_issueDelayTimer.setSingleShot(true);
-    m_issueDelayTimer.setInterval(300ms);
-    connect(&m_issueDelayTimer, &QTimer::timeout, this, &Form::showIssues);
+    m_showIssuesTimer.setSingleShot(true);
+    m_showIssuesTimer.setInterval(300ms);
+    connect(&m_showIssuesTimer, &QTimer::timeout, this, &Form::showIssues);
     connect(&session, &PlanSession::planChanged, this, &Form::scheduleIssueUpdate);
 }
 
@@ -88,16 +88,16 @@ void Form::addGap()
 
 void Form::load(const ClusterPlan &plan)
 {
-    m_isLoading = true;
+    m_isLoadingPlan = true;
     for (FormRow *row : std::as_const(m_rows))
         row->load(plan);
-    m_isLoading = false;
+    m_isLoadingPlan = false;
     showIssues();
 }
 
 bool Form::focusField(const QString &planKey)
 {
-    for (QString key = toFieldKey(planKey); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
+    for (QString key = toWildcardKey(planKey); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
         for (const FormRow *row : std::as_const(m_rows)) {
             QWidget *field = row->fieldForKey(key);
             if (field == nullptr || !field->isVisibleTo(this))
@@ -112,14 +112,14 @@ bool Form::focusField(const QString &planKey)
 
 QString Form::toPlanKey(const QString &fieldKey) const
 {
-    const QString wildcardConnectionPrefix = connectionPlanKey({});
-    return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardConnectionPrefix)
+    const QString anyConnectionKeyPrefix = connectionPlanKey({});
+    return m_connectionName.isEmpty() || !fieldKey.startsWith(anyConnectionKeyPrefix)
                ? fieldKey
                : u"connections/%1/"_s.arg(m_connectionName) +
-                     fieldKey.sliced(wildcardConnectionPrefix.size());
+                     fieldKey.sliced(anyConnectionKeyPrefix.size());
 }
 
-QString Form::toFieldKey(const QString &planKey) const
+QString Form::toWildcardKey(const QString &planKey) const
 {
     if (m_connectionName.isEmpty())
         return withFirstConnectionWildcarded(m_session.plan(), planKey);
@@ -151,11 +151,11 @@ QSize Form::minimumSizeHint() const
 
 void Form::scheduleIssueUpdate()
 {
-    if (m_isLoading || !isVisible())
+    if (m_isLoadingPlan || !isVisible())
         return;
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), true);
-    m_issueDelayTimer.start();
+    m_showIssuesTimer.start();
 }
 
 QList<Issue> Form::issues() const
@@ -164,13 +164,13 @@ QList<Issue> Form::issues() const
     if (m_isIssueExcluded)
         issues.removeIf(m_isIssueExcluded);
     for (Issue &issue : issues)
-        issue.where = toFieldKey(issue.where);
+        issue.where = toWildcardKey(issue.where);
     return issues;
 }
 
 void Form::showIssues()
 {
-    m_issueDelayTimer.stop();
+    m_showIssuesTimer.stop();
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), false);
 }

@@ -50,7 +50,7 @@ public:
     QString toPlanKey(const QString &fieldKey) const;
     /// Replaces the name of the edited database connection in `planKey` with a wildcard:
     /// "connections/server2/host" becomes "connections/*/host".
-    QString toFieldKey(const QString &planKey) const;
+    QString toWildcardKey(const QString &planKey) const;
     /// Scrolls `widget` fully into view, after pending layout changes have been applied.
     void scrollTo(QWidget *widget);
     PlanSession &session() const { return m_session; }
@@ -73,10 +73,10 @@ private:
     PlanSession &m_session;
     QVBoxLayout *m_rowsLayout;
     QList<FormRow *> m_rows;
-    QTimer m_issueDelayTimer;
+    QTimer m_showIssuesTimer;
     int m_widestLabelWidth = 0;
     std::function<bool(const Issue &)> m_isIssueExcluded;
-    bool m_isLoading = false;
+    bool m_isLoadingPlan = false;
     QString m_connectionName; ///< If empty, the form edits the plan's first connection.
 };
 

@@ -30,7 +30,7 @@ constexpr int kFieldStretchFactor = 1000;
 
 /// Returns the widget that receives the keyboard focus on behalf of `field`. Screen readers
 /// describe this widget, so accessible texts must be set on it.
-QWidget &focusTarget(QWidget &field)
+QWidget &focusReceiverOf(QWidget &field)
 {
     return field.focusProxy() == nullptr ? field : *field.focusProxy();
 }
@@ -39,8 +39,8 @@ QWidget &focusTarget(QWidget &field)
 /// would notify screen readers again.
 void updateAccessibleDescription(QWidget &field, const QString &description)
 {
-    if (focusTarget(field).accessibleDescription() != description)
-        focusTarget(field).setAccessibleDescription(description);
+    if (focusReceiverOf(field).accessibleDescription() != description)
+        focusReceiverOf(field).setAccessibleDescription(description);
 }
 
 QString settingLabel(const QString &fieldKey)
@@ -65,7 +65,8 @@ FormRow::FormRow(Form &form) : m_form(form)
     column->addLayout(m_fieldLayout);
     m_belowFieldsLayout = new QVBoxLayout;
     m_belowFieldsLayout->setSpacing(grid.lines(2.0 / 5));
-    m_belowFieldsLayout->setContentsMargins(directionalMargins(form.labelColumnWidth(), 0, 0, 0));
+    m_belowFieldsLayout->setContentsMargins(
+        marginsMirroredForRtl(form.labelColumnWidth(), 0, 0, 0));
     column->addLayout(m_belowFieldsLayout);
     m_explanationLabel = new SecondaryLabel;
     m_explanationLabel->setContentsMargins(0, 0, 0, grid.lines(1.0 / 3));
@@ -179,24 +180,24 @@ QPushButton *FormRow::addButton(const QString &text, const QString &objectName)
     return button;
 }
 
-QPushButton *FormRow::addEndButton(const QString &text, const QString &objectName)
+QPushButton *FormRow::addButtonAtEnd(const QString &text, const QString &objectName)
 {
     QPushButton *button = newButton(text, objectName);
     m_fieldLayout->addWidget(button);
     return button;
 }
 
-void FormRow::setFieldVisible(const QString &fieldKey, bool on)
+void FormRow::setFieldVisible(const QString &fieldKey, bool visible)
 {
     QWidget *field = fieldForKey(fieldKey);
-    field->setVisible(on);
+    field->setVisible(visible);
     for (QLabel *label : findChildren<QLabel *>()) {
         if (label->buddy() == field)
-            label->setVisible(on);
+            label->setVisible(visible);
     }
 }
 
-QLabel *FormRow::addSecondaryText(const QString &objectName)
+QLabel *FormRow::addSecondaryLabel(const QString &objectName)
 {
     auto *label = new SecondaryLabel;
     label->setObjectName(objectName);
@@ -224,12 +225,12 @@ void FormRow::load(const ClusterPlan &plan)
     }
 }
 
-void FormRow::showIssues(const QList<Issue> &issues, bool suppressNewIssues)
+void FormRow::showIssues(const QList<Issue> &issues, bool onlyUpdateShownIssues)
 {
     for (FieldBinding &binding : m_fieldBindings) {
         const auto found = std::ranges::find(issues, binding.fieldKey, &Issue::where);
         const Issue *issue = found == issues.end() ? nullptr : &*found;
-        if (!suppressNewIssues || issue == nullptr || binding.issue->ruleId() == issue->id)
+        if (!onlyUpdateShownIssues || issue == nullptr || binding.issue->ruleId() == issue->id)
             showIssue(binding, issue);
     }
 }
@@ -252,8 +253,8 @@ void FormRow::addSettingField(const QString &fieldKey, const QString &objectName
 {
     field->setObjectName(objectName);
     setHelp(*field, Text::tr(settingForPlanKey(fieldKey)->help));
-    const bool hasBuiltInLabel = qobject_cast<QCheckBox *>(field) != nullptr;
-    addField(hasBuiltInLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
+    const bool showsOwnLabel = qobject_cast<QCheckBox *>(field) != nullptr;
+    addField(showsOwnLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
 }
 
 QVariant FormRow::settingValue(const ClusterPlan &plan, const QString &fieldKey) const
@@ -264,7 +265,7 @@ QVariant FormRow::settingValue(const ClusterPlan &plan, const QString &fieldKey)
 void FormRow::addField(const QString &label, QWidget *field, const QString &fieldKey, qreal width,
                        const FieldLoader &load)
 {
-    const int position = m_fieldLayout->count() - 1;
+    const int insertionIndex = m_fieldLayout->count() - 1;
     const bool isFirstField = m_fieldBindings.isEmpty();
     if (isFirstField || !label.isEmpty()) {
         auto *labelWidget = new QLabel(label);
@@ -273,9 +274,9 @@ void FormRow::addField(const QString &label, QWidget *field, const QString &fiel
             m_firstFieldLabel = labelWidget;
             m_form.widenLabelColumnFor(*labelWidget);
         }
-        m_fieldLayout->insertWidget(position, labelWidget);
+        m_fieldLayout->insertWidget(insertionIndex, labelWidget);
         if (!isFirstField)
-            m_fieldLayout->insertSpacing(position, Grid(this).lines(1.0 / 2));
+            m_fieldLayout->insertSpacing(insertionIndex, Grid(this).lines(1.0 / 2));
     }
     if (field->accessibleName().isEmpty())
         field->setAccessibleName(withoutMnemonic(label));
@@ -293,7 +294,7 @@ void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
     m_fieldBindings.append({.fieldKey = fieldKey,
                             .field = field,
                             .issue = issue,
-                            .description = focusTarget(*field).accessibleDescription(),
+                            .description = focusReceiverOf(*field).accessibleDescription(),
                             .width = width,
                             .load = load});
     connect(issue, &FieldIssue::fixRequested, this, [this, fieldKey, issue, field] {
@@ -328,7 +329,7 @@ void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
         binding.severityIconAction->setIcon(severityIcon);
         binding.severityIconAction->setText(issue->message);
     }
-    binding.issue->show(*issue);
+    binding.issue->showIssue(*issue);
     updateAccessibleDescription(*binding.field, issue->message);
 }
 
@@ -338,7 +339,8 @@ void FormRow::updateMetrics()
         // Subtract the spacing that the layout adds between the label and the field.
         m_firstFieldLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
     }
-    m_belowFieldsLayout->setContentsMargins(directionalMargins(m_form.labelColumnWidth(), 0, 0, 0));
+    m_belowFieldsLayout->setContentsMargins(
+        marginsMirroredForRtl(m_form.labelColumnWidth(), 0, 0, 0));
     for (const FieldBinding &binding : std::as_const(m_fieldBindings)) {
         if (binding.width <= 0)
             continue;

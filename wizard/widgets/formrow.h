@@ -25,10 +25,10 @@ class FieldIssue;
 class Form;
 struct Issue;
 
-/// The maximum widths, in characters, of the fields for a port, a user, a name and a host. The
-/// width shows the user how long the input is expected to be.
+/// The maximum widths, in characters, of fields for a port number, a user name, another name and a
+/// host name. The width shows how long the input is expected to be.
 inline constexpr qreal kPortFieldChars = 11;
-inline constexpr qreal kUserFieldChars = 32;
+inline constexpr qreal kUserNameFieldChars = 32;
 inline constexpr qreal kNameFieldChars = 36;
 inline constexpr qreal kHostFieldChars = 45;
 inline constexpr qreal kNoWidthLimit = 0; ///< No width limit. Use it for paths and URLs.
@@ -41,7 +41,7 @@ struct LineEditSpec {
     /// The path of the plan setting to edit, such as "cluster/domain".
     QString fieldKey;
     QString objectName;            ///< The widget's object name, such as "clusterDomainEdit".
-    qreal width = kNameFieldChars; ///< The maximum width in character widths, or kNoWidthLimit.
+    qreal width = kNameFieldChars; ///< The maximum width in characters, or kNoWidthLimit.
     QString placeholder = {};
     /// An optional getter for the line edit's text. By default, the setting at `fieldKey` is shown.
     std::function<QString(const ClusterPlan &)> read = {};
@@ -86,17 +86,18 @@ public:
     /// Adds a button, such as "Choose...", directly after the fields.
     QPushButton *addButton(const QString &text, const QString &objectName);
     /// Adds a button at the far end of the row. Nothing else may be added to the row afterwards.
-    QPushButton *addEndButton(const QString &text, const QString &objectName);
+    QPushButton *addButtonAtEnd(const QString &text, const QString &objectName);
     /// Makes `field` also display the validation issues of the setting at the path `fieldKey`. The
     /// field must already be in this row.
-    void showSettingIssuesAt(const QString &fieldKey, QWidget *field)
+    void showIssuesAtField(const QString &fieldKey, QWidget *field)
     {
         addBinding(fieldKey, field, kNoWidthLimit, {});
     }
     /// Shows or hides the field for `fieldKey` together with its label. The field must exist.
-    void setFieldVisible(const QString &fieldKey, bool on);
-    /// Adds a label in the secondary colour after the fields, for text such as "of 2 analyzers".
-    QLabel *addSecondaryText(const QString &objectName);
+    void setFieldVisible(const QString &fieldKey, bool visible);
+    /// Adds an empty label in a muted colour after the fields. The caller sets its text, such as
+    /// "of 2 analyzers".
+    QLabel *addSecondaryLabel(const QString &objectName);
     /// Adds a widget below the fields and above the explanation.
     void addWidgetBelow(QWidget *widget);
     /// Sets the explanatory text below the fields. An empty text hides the explanation.
@@ -104,9 +105,9 @@ public:
     QLabel *explanation() const { return m_explanationLabel; }
 
     void load(const ClusterPlan &plan);
-    /// Displays below each field the first matching issue from `issues`. If `suppressNewIssues` is
-    /// true, displayed issues are updated or removed, but no new issue appears.
-    void showIssues(const QList<Issue> &issues, bool suppressNewIssues);
+    /// Displays below each field the first matching issue from `issues`. If `onlyUpdateShownIssues`
+    /// is true, displayed issues are updated or removed, but no new issue appears.
+    void showIssues(const QList<Issue> &issues, bool onlyUpdateShownIssues);
     /// Returns the field for `fieldKey`, or nullptr if this row has no such field.
     QWidget *fieldForKey(const QString &fieldKey) const;
 

@@ -19,17 +19,17 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
 {
     const Grid grid(this);
     auto *layout = newLayout<QHBoxLayout>(this);
-    const int verticalMargin = shape == Shape::SingleLine ? 0 : grid.lines(1.0 / 2);
-    layout->setContentsMargins(directionalMargins(grid.lines(2.0 / 3), verticalMargin,
-                                                  grid.lines(1.0 / 2), verticalMargin));
+    const int verticalMargin = shape == Shape::ElidedLine ? 0 : grid.lines(1.0 / 2);
+    layout->setContentsMargins(marginsMirroredForRtl(grid.lines(2.0 / 3), verticalMargin,
+                                                     grid.lines(1.0 / 2), verticalMargin));
     const QString detail = withAdvice(issue.detail, issue.fix);
-    if (shape == Shape::SingleLine)
+    if (shape == Shape::ElidedLine)
         buildSingleLineContent(issue, detail);
     else
-        buildWrappedContent(issue, detail);
+        buildMultiLineContent(issue, detail);
     auto *whyButton = new WhyButton;
     layout->addWidget(whyButton, 0, Qt::AlignVCenter);
-    whyButton->setRule(issue.id);
+    whyButton->setRuleId(issue.id);
     if (issue.fix.apply) {
         m_fixButton = newButton({}, {});
         setFixButtonText(*m_fixButton, issue.fix.label);
@@ -39,7 +39,7 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
     setAccessibleDescription(detail);
 }
 
-void IssuePanel::buildWrappedContent(const Issue &issue, const QString &detail)
+void IssuePanel::buildMultiLineContent(const Issue &issue, const QString &detail)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());
     row->addWidget(new StateIcon(iconNameOf(issue.severity)), 0, Qt::AlignTop);
@@ -97,12 +97,12 @@ void IssuePanel::keyPressEvent(QKeyEvent *event)
 void IssuePanel::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    const QColor tint = m_severity == Severity::Hint
-                            ? palette().color(QPalette::Active, QPalette::Base)
-                            : severityTint(m_severity, palette());
-    if (m_shape == Shape::Standalone)
-        return paintCard(painter, *this, rect(), tint);
-    painter.fillRect(rect(), tint);
+    const QColor backgroundColour = m_severity == Severity::Hint
+                                        ? palette().color(QPalette::Active, QPalette::Base)
+                                        : severityTint(m_severity, palette());
+    if (m_shape == Shape::Card)
+        return paintCard(painter, *this, rect(), backgroundColour);
+    painter.fillRect(rect(), backgroundColour);
     if (m_shape == Shape::Row)
         painter.fillRect(0, 0, width(), 1, hairlineColour(palette()));
     if (hasFocus()) {

@@ -16,12 +16,12 @@ class IssuePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// The panel's appearance. Standalone is a card with rounded corners. Row is a list row with a
-    /// separator line above it, and FirstRow omits that line. SingleLine is one line of elided
+    /// The panel's appearance. Card has rounded corners. Row is a list row with a
+    /// separator line above it, and FirstRow omits that line. ElidedLine is one line of elided
     /// text.
-    enum class Shape : quint8 { Standalone, FirstRow, Row, SingleLine };
+    enum class Shape : quint8 { Card, FirstRow, Row, ElidedLine };
 
-    explicit IssuePanel(const Issue &issue, Shape shape = Shape::Standalone);
+    explicit IssuePanel(const Issue &issue, Shape shape = Shape::Card);
 
     /// Returns the button that applies the fix, or nullptr if the issue has no automatic fix.
     QPushButton *fixButton() const { return m_fixButton; }
@@ -34,7 +34,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void buildWrappedContent(const Issue &issue, const QString &detail);
+    void buildMultiLineContent(const Issue &issue, const QString &detail);
     void buildSingleLineContent(const Issue &issue, const QString &detail);
 
     Severity m_severity;

@@ -54,17 +54,17 @@ IssueStrip::IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QW
     rebuildRows();
 }
 
-void IssueStrip::setKeyPrefixes(const QStringList &settingPathPrefixes)
+void IssueStrip::setSettingPathPrefixes(const QStringList &settingPathPrefixes)
 {
     m_settingPathPrefixes = settingPathPrefixes;
     rebuildRows();
 }
 
-void IssueStrip::setExtraIssues(const QList<Issue> &issues)
+void IssueStrip::setPageDetectedIssues(const QList<Issue> &issues)
 {
-    if (issues.isEmpty() && m_extraIssues.isEmpty())
+    if (issues.isEmpty() && m_pageDetectedIssues.isEmpty())
         return;
-    m_extraIssues = issues;
+    m_pageDetectedIssues = issues;
     rebuildRows();
 }
 
@@ -92,14 +92,14 @@ int IssueStrip::heightForWidth(int width) const
     if (m_table == nullptr || height == 0)
         return height;
     const QWidget *page = visiblePageArea(*this);
-    if (m_pageSizeWhenCollapsed != page->size()) {
+    if (m_pageSizeAtCollapse != page->size()) {
         const int pageBottom =
             page->height() - parentWidget()->layout()->contentsMargins().bottom();
         const int tableTop = m_table->mapTo(page, QPoint()).y();
         const int rowHeight = m_table->verticalHeader()->defaultSectionSize();
         const int minTableHeight =
             m_table->horizontalHeader()->height() + kMinVisibleTableRows * rowHeight;
-        m_pageSizeWhenCollapsed =
+        m_pageSizeAtCollapse =
             pageBottom - tableTop - height < minTableHeight ? page->size() : QSize();
     }
     return isCollapsed() ? collapsedHeight() : height;
@@ -107,7 +107,7 @@ int IssueStrip::heightForWidth(int width) const
 
 bool IssueStrip::isCollapsed() const
 {
-    return m_table != nullptr && m_pageSizeWhenCollapsed == visiblePageArea(*this)->size();
+    return m_table != nullptr && m_pageSizeAtCollapse == visiblePageArea(*this)->size();
 }
 
 int IssueStrip::collapsedHeight() const
@@ -115,8 +115,8 @@ int IssueStrip::collapsedHeight() const
     return Grid(this).lines(5.0 / 3) + 4;
 }
 
-/// Returns the height in pixels of the issue list when it is not collapsed. This widget adds up the
-/// row heights itself, because Qt ignores heightForWidth() in a widget that has a QLayout.
+/// Returns the height in pixels of the issue list when it is not collapsed. The row heights are
+/// added up by hand: if the strip had a QLayout, Qt would not call its heightForWidth().
 int IssueStrip::expandedHeight(int width) const
 {
     if (m_rowsWidget == nullptr)
@@ -131,8 +131,8 @@ int IssueStrip::expandedHeight(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAllIssues)
-        // Add the height of the "4 more" button, which is gone once the user has clicked it, so
-        // that the list does not change size.
+        // Clicking the "4 more" button removes it. Keep the space that it took, so that the list
+        // does not change size.
         height += Grid(this).lines(2);
     return height;
 }
@@ -196,7 +196,7 @@ void IssueStrip::focusRow(int index) const
 void IssueStrip::rebuildRows()
 {
     const int focusedRow = focusedRowIndex();
-    QList<Issue> issues = m_extraIssues + m_session.issuesForSettings(m_settingPathPrefixes);
+    QList<Issue> issues = m_pageDetectedIssues + m_session.issuesForSettings(m_settingPathPrefixes);
     if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_rowsWidget != nullptr)
         return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
@@ -244,7 +244,7 @@ void IssueStrip::buildCollapsedRow(const QList<Issue> &issues)
     m_collapsedRow = nullptr;
     if (m_table == nullptr || issues.isEmpty())
         return;
-    m_collapsedRow = newIssueRow(issues.first(), IssuePanel::Shape::SingleLine);
+    m_collapsedRow = newIssueRow(issues.first(), IssuePanel::Shape::ElidedLine);
     m_collapsedRow->setParent(this);
     if (issues.size() < 2)
         return;
@@ -261,15 +261,18 @@ void IssueStrip::openIssuePopover()
     if (m_popover == nullptr) {
         m_popover = new Popover(parentWidget());
         m_popover->setObjectName(u"findingsPopover"_s);
-        m_popoverStrip = new IssueStrip(m_session, m_settingPathPrefixes, m_popover);
-        m_popover->createTitledLayout(tr("Issues on this page"))->addWidget(m_popoverStrip);
-        connect(m_popoverStrip, &IssueStrip::activated, m_popover, &Popover::closeAndReturnFocus);
-        connect(m_popoverStrip, &IssueStrip::activated, this, &IssueStrip::activated);
-        connect(m_popoverStrip, &IssueStrip::fixApplied, m_popover, &Popover::closeAndReturnFocus);
-        connect(m_popoverStrip, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
+        m_fullListInPopover = new IssueStrip(m_session, m_settingPathPrefixes, m_popover);
+        m_popover->createTitledLayout(tr("Issues on this page"))->addWidget(m_fullListInPopover);
+        connect(m_fullListInPopover, &IssueStrip::issueActivated, m_popover,
+                &Popover::closeAndReturnFocus);
+        connect(m_fullListInPopover, &IssueStrip::issueActivated, this,
+                &IssueStrip::issueActivated);
+        connect(m_fullListInPopover, &IssueStrip::fixApplied, m_popover,
+                &Popover::closeAndReturnFocus);
+        connect(m_fullListInPopover, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
     }
-    m_popoverStrip->m_showsAllIssues = true;
-    m_popoverStrip->setExtraIssues(m_extraIssues);
+    m_fullListInPopover->m_showsAllIssues = true;
+    m_fullListInPopover->setPageDetectedIssues(m_pageDetectedIssues);
     m_popover->openAt(this, Grid(this).chars(kPopoverWidthChars));
 }
 
@@ -288,19 +291,19 @@ void IssueStrip::updateTabOrder()
 
 void IssueStrip::announceNewIssues(const QList<Issue> &issues)
 {
-    QStringList messages;
+    QStringList currentMessages;
     for (const Issue &issue : issues) {
-        messages.append(issue.message);
+        currentMessages.append(issue.message);
         if (!m_announcedMessages.contains(issue.message))
             announce(*this, issue.message);
     }
-    m_announcedMessages = messages;
+    m_announcedMessages = currentMessages;
 }
 
 IssuePanel *IssueStrip::newIssueRow(const Issue &issue, IssuePanel::Shape shape)
 {
     auto *row = new IssuePanel(issue, shape);
-    row->setActivationHandler([this, planKey = issue.where] { emit activated(planKey); });
+    row->setActivationHandler([this, planKey = issue.where] { emit issueActivated(planKey); });
     if (row->fixButton() == nullptr)
         return row;
     // Queue the connection, because applying the fix rebuilds the strip and deletes this button.
@@ -308,9 +311,9 @@ IssuePanel *IssueStrip::newIssueRow(const Issue &issue, IssuePanel::Shape shape)
         row->fixButton(), &QPushButton::clicked, this,
         [this, issue] {
             m_session.applyFix(issue);
-            const bool isNextFixButtonFocused =
+            const bool isAnotherFixFocused =
                 focusedRowIndex() >= 0 && qobject_cast<QPushButton *>(QApplication::focusWidget());
-            if (!isNextFixButtonFocused)
+            if (!isAnotherFixFocused)
                 emit fixApplied(issue.where);
         },
         Qt::QueuedConnection);

@@ -14,8 +14,8 @@ class Popover;
 
 /// Lists the issues of a page below its table, one per row and errors first.
 ///
-/// At first, at most three issues are shown. A button such as "4 more" makes the list scroll
-/// through all issues. The widget is hidden while there are no issues.
+/// Only the first three issues are shown until the user clicks a button such as "4 more", which
+/// turns the list into a scrolling list of all issues. The widget is hidden if there are no issues.
 class IssueStrip : public QFrame {
     Q_OBJECT
 
@@ -23,10 +23,10 @@ public:
     /// Creates a strip that lists the validation issues whose setting paths start with one of
     /// `settingPathPrefixes`, such as "nodes". The strip updates itself when the issues change.
     IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QWidget *parent);
-    void setKeyPrefixes(const QStringList &settingPathPrefixes);
+    void setSettingPathPrefixes(const QStringList &settingPathPrefixes);
     /// Adds issues that the page found itself, such as failed connection tests, to the list of
     /// validation issues. Each call replaces the issues of the previous call.
-    void setExtraIssues(const QList<Issue> &issues);
+    void setPageDetectedIssues(const QList<Issue> &issues);
     /// Makes this issue list collapse to one line whenever `table`, the table above it, would
     /// otherwise show too few rows. The user can then open the full list in a popover.
     void collapseToMakeRoomFor(QTableView &table);
@@ -39,10 +39,10 @@ public:
 signals:
     /// Emitted when the user activates an issue. The page should focus the field of the affected
     /// setting, whose path is `planKey`, such as "nodes/1/port".
-    void activated(const QString &planKey);
-    /// Emitted after the user has clicked the button that corrects an issue, so that the page can
-    /// focus the setting at the path `planKey`. Not emitted if another issue's button took the
-    /// focus.
+    void issueActivated(const QString &planKey);
+    /// Emitted after the user has clicked an issue's fix button, so that the page can focus the
+    /// setting at the path `planKey`. Not emitted if the focus has moved on to the fix button of
+    /// another issue, so that the user can correct several issues in a row.
     void fixApplied(const QString &planKey);
 
 protected:
@@ -65,7 +65,7 @@ private:
 
     PlanSession &m_session;
     QStringList m_settingPathPrefixes;
-    QList<Issue> m_extraIssues;
+    QList<Issue> m_pageDetectedIssues;
     QScrollArea *m_scrollArea;
     QWidget *m_rowsWidget = nullptr;
     const QTableView *m_table = nullptr;
@@ -73,10 +73,10 @@ private:
     QWidget *m_collapsedRow = nullptr;
     Popover *m_popover = nullptr;
     /// The full list of issues inside m_popover.
-    IssueStrip *m_popoverStrip = nullptr;
+    IssueStrip *m_fullListInPopover = nullptr;
     /// The page size at which the list collapsed to one line, or an invalid size if it is expanded.
     /// The list stays collapsed until the page size changes, so that the layout does not flicker.
-    mutable QSize m_pageSizeWhenCollapsed;
+    mutable QSize m_pageSizeAtCollapse;
     bool m_showsAllIssues = false;
     /// The messages of the current issues, kept so that screen readers announce only new issues.
     QStringList m_announcedMessages;

@@ -53,9 +53,9 @@ private:
 struct IssueRowLayout {
     IssueRowLayout(const IssueRow &row, const QFont &font, int width, Qt::LayoutDirection direction)
         : grid(font),
-          textLeftOffset(grid.lines(2.0 / 3) +
-                         (row.icon.isEmpty() ? 0 : iconSize() + grid.lines(1.0 / 2))),
-          textWidth(qMax(grid.chars(10), width - textLeftOffset - grid.lines(2.0 / 3))),
+          textIndent(grid.lines(2.0 / 3) +
+                     (row.icon.isEmpty() ? 0 : iconSize() + grid.lines(1.0 / 2))),
+          textWidth(qMax(grid.chars(10), width - textIndent - grid.lines(2.0 / 3))),
           title(row.title, scaledFont(font, 1, QFont::DemiBold), textWidth, direction),
           detail(row.detail, font, textWidth, direction),
           location(row.location, scaledFont(font, 0.9), textWidth, direction)
@@ -70,7 +70,7 @@ struct IssueRowLayout {
     }
 
     Grid grid;
-    int textLeftOffset; ///< The offset of the texts from the row's leading edge, in pixels.
+    int textIndent; ///< The offset of the texts from the row's leading edge, in pixels.
     int textWidth;
     WrappedText title;
     WrappedText detail;
@@ -103,7 +103,7 @@ public:
         if (!row.icon.isEmpty())
             icon(row.icon).paint(painter,
                                  QStyle::visualRect(option.direction, option.rect, iconRect));
-        const QRect textRect(option.rect.left() + layout.textLeftOffset, top, layout.textWidth, 0);
+        const QRect textRect(option.rect.left() + layout.textIndent, top, layout.textWidth, 0);
         QPoint position = QStyle::visualRect(option.direction, option.rect, textRect).topLeft();
         painter->setPen(option.palette.color(QPalette::Active, QPalette::Text));
         layout.title.draw(painter, position);
@@ -117,12 +117,12 @@ public:
 
 private:
     static void paintBackground(QPainter *painter, const QStyleOptionViewItem &option,
-                                const IssueRow &row, bool isFirst)
+                                const IssueRow &row, bool isFirstRow)
     {
         const bool hasSeverityTint = row.severity && *row.severity != Severity::Hint;
         painter->fillRect(option.rect, hasSeverityTint ? severityTint(*row.severity, option.palette)
                                                        : option.palette.color(QPalette::Base));
-        if (!isFirst)
+        if (!isFirstRow)
             painter->fillRect(option.rect.left(), option.rect.top(), option.rect.width(), 1,
                               hairlineColour(option.palette, QPalette::Base));
         if (option.state.testFlag(QStyle::State_HasFocus)) {
@@ -172,15 +172,15 @@ IssueRow toIssueRow(const Issue &issue)
         location = IssuesView::tr("%1, the first of %2", "file and line, number of times")
                        .arg(location, QString::number(issue.count));
     textParts.prepend(withFullStop(issue.message));
-    const Error reportLine{severityName(issue.severity) + u": "_s + textParts.join(u' '),
-                           issue.place.file, static_cast<int>(issue.place.line)};
+    const Error clipboardText{severityName(issue.severity) + u": "_s + textParts.join(u' '),
+                              issue.place.file, static_cast<int>(issue.place.line)};
     return {.icon = iconNameOf(issue.severity),
             .severity = issue.severity,
             .title = issue.message,
             .detail = textParts.mid(1).join(u' '),
             .location = location,
             .planKey = issue.where,
-            .reportLine = reportLine.text()};
+            .clipboardText = clipboardText.text()};
 }
 
 IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
@@ -196,7 +196,7 @@ IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setEditTriggers(QAbstractItemView::NoEditTriggers);
-    keepItemViewPaletteApplied(*this);
+    usePaleSelectionColour(*this);
     // RowsModel updates rows in place, so recompute the row heights when the texts change.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             &IssuesView::scheduleDelayedItemsLayout);
@@ -225,7 +225,7 @@ void IssuesView::selectFirstIssue()
 void IssuesView::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Copy) && currentIndex().isValid())
-        QGuiApplication::clipboard()->setText(rows()[currentIndex().row()].reportLine);
+        QGuiApplication::clipboard()->setText(rows()[currentIndex().row()].clipboardText);
     else
         QListView::keyPressEvent(event);
 }

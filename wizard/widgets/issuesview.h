@@ -26,7 +26,7 @@ struct IssueRow {
     /// activates the row. May be empty.
     QString planKey = {};
     /// The whole issue as one line of plain text, for copying to the clipboard.
-    QString reportLine = {};
+    QString clipboardText = {};
 
     bool operator==(const IssueRow &) const = default;
 };

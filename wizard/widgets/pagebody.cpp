@@ -38,9 +38,10 @@ void PageBody::resizeEvent(QResizeEvent *event)
     resizeContent();
 }
 
-/// Resizes the content to fill the viewport, but not below the content's minimum height.
-/// QScrollArea::setWidgetResizable() is not used, because it would show a scroll bar while a table
-/// on the page could still shrink.
+/// Resizes the content to the viewport's size, or to its own minimum height if that is larger.
+///
+/// This replaces QScrollArea::setWidgetResizable(), which would show a scroll bar too early, when a
+/// table on the page could still shrink to fit.
 void PageBody::resizeContent()
 {
     const QSize viewportSize = viewport()->size();

@@ -8,21 +8,22 @@
 
 namespace das {
 
-Panel::Panel(QWidget *parent, Surface surface) : QFrame(parent), m_surface(surface)
+Panel::Panel(QWidget *parent, Background background) : QFrame(parent), m_background(background)
 {
     updateMetrics();
 }
 
-void Panel::setHighlighted(bool on)
+void Panel::setHighlighted(bool highlighted)
 {
-    m_isHighlighted = on;
+    m_isHighlighted = highlighted;
     update();
 }
 
 void Panel::paintEvent(QPaintEvent * /*event*/)
 {
     const bool hasWindowBackground =
-        m_surface == Surface::Window || (m_surface == Surface::Choice && isDark(palette()));
+        m_background == Background::Window ||
+        (m_background == Background::ThemeDependent && isDark(palette()));
     const QColor fillColour =
         palette().color(QPalette::Active, hasWindowBackground ? QPalette::Window : QPalette::Base);
     QPainter painter(this);

@@ -9,14 +9,14 @@ class Panel : public QFrame {
     Q_OBJECT
 
 public:
-    /// The panel's background colour. Base and Window select the QPalette colours of those names.
-    /// Choice selects Base in a light theme and Window in a dark theme, so that the outlines of
-    /// controls on the panel stay visible.
-    enum class Surface : quint8 { Base, Window, Choice };
+    /// The panel's background colour. InputField is QPalette::Base, and Window is QPalette::Window.
+    /// ThemeDependent is InputField in a light theme and Window in a dark theme, so that the
+    /// outlines of controls on the panel stay visible.
+    enum class Background : quint8 { InputField, Window, ThemeDependent };
 
-    explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base);
+    explicit Panel(QWidget *parent = nullptr, Background background = Background::InputField);
     /// Sets whether the panel has a two-pixel border in the accent colour.
-    void setHighlighted(bool on);
+    void setHighlighted(bool highlighted);
     bool isHighlighted() const { return m_isHighlighted; }
 
 protected:
@@ -26,7 +26,7 @@ protected:
 private:
     void updateMetrics();
 
-    Surface m_surface;
+    Background m_background;
     bool m_isHighlighted = false;
 };
 

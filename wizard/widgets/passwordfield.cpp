@@ -46,11 +46,11 @@ void PasswordField::setPasswordName(const QString &name)
     load();
 }
 
-void PasswordField::setRevealed(bool on)
+void PasswordField::setRevealed(bool revealed)
 {
-    setEchoMode(on ? QLineEdit::Normal : QLineEdit::Password);
-    m_revealAction->setIcon(icon(on ? u"eyeoff"_s : u"eye"_s));
-    m_revealAction->setText(on ? tr("Hide the password") : tr("Show the password"));
+    setEchoMode(revealed ? QLineEdit::Normal : QLineEdit::Password);
+    m_revealAction->setIcon(icon(revealed ? u"eyeoff"_s : u"eye"_s));
+    m_revealAction->setText(revealed ? tr("Hide the password") : tr("Show the password"));
 }
 
 void PasswordField::hideEvent(QHideEvent *event)

@@ -9,7 +9,8 @@ namespace das {
 class PlanSession;
 
 /// A line edit for a password, which is kept in the editing session and never in the plan file. An
-/// eye button reveals the password until the field is hidden.
+/// eye button reveals the password. It is masked again when the widget is hidden, for example when
+/// the user leaves the page.
 class PasswordField : public QLineEdit {
     Q_OBJECT
 
@@ -23,7 +24,7 @@ public:
     void setPasswordName(const QString &name);
 
     bool isRevealed() const { return echoMode() == QLineEdit::Normal; }
-    void setRevealed(bool on);
+    void setRevealed(bool revealed);
 
 protected:
     void hideEvent(QHideEvent *event) override;

@@ -34,7 +34,7 @@ PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_list->setFixedHeight(visibleRowCount * Grid(this).lines(kRowHeightLines) +
                            2 * m_list->frameWidth());
-    keepItemViewPaletteApplied(*m_list);
+    usePaleSelectionColour(*m_list);
     auto *layout = newLayout<QHBoxLayout>(this);
     layout->addWidget(m_list, 1);
     QPushButton *addButton =
@@ -42,22 +42,22 @@ PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &
     addButton->setAccessibleName(texts.addButtonAccessibleName);
     m_removeButton = newButton(tr("Re&move"), u"remove%1Button"_s.arg(capitalizedId));
     m_removeButton->setEnabled(false);
-    auto *buttons = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
-    buttons->addWidget(addButton);
-    buttons->addWidget(m_removeButton);
-    buttons->addStretch();
-    layout->addLayout(buttons);
+    auto *buttonLayout = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
+    buttonLayout->addWidget(addButton);
+    buttonLayout->addWidget(m_removeButton);
+    buttonLayout->addStretch();
+    layout->addLayout(buttonLayout);
     setFocusProxy(m_list);
-    // setTabOrder() ignores widgets that do not accept the focus, so accept it on behalf of the
-    // inner list.
+    // Make this container focusable, because setTabOrder() would otherwise ignore it and the list
+    // inside it.
     setFocusPolicy(Qt::StrongFocus);
-    connect(addButton, &QPushButton::clicked, this, &PathList::addRequested);
-    connect(m_removeButton, &QPushButton::clicked, this, &PathList::removeSelected);
+    connect(addButton, &QPushButton::clicked, this, &PathList::addPathRequested);
+    connect(m_removeButton, &QPushButton::clicked, this, &PathList::removeSelectedPaths);
     connect(m_list, &QListWidget::itemSelectionChanged, this,
             [this] { m_removeButton->setEnabled(!m_list->selectedItems().isEmpty()); });
     auto *deleteShortcut = new QShortcut(QKeySequence::Delete, m_list);
     deleteShortcut->setContext(Qt::WidgetShortcut);
-    connect(deleteShortcut, &QShortcut::activated, this, &PathList::removeSelected);
+    connect(deleteShortcut, &QShortcut::activated, this, &PathList::removeSelectedPaths);
 }
 
 QStringList PathList::paths() const
@@ -82,7 +82,7 @@ void PathList::setPaths(const QStringList &paths)
     }
 }
 
-void PathList::removeSelected()
+void PathList::removeSelectedPaths()
 {
     const QList<QListWidgetItem *> selectedItems = m_list->selectedItems();
     if (selectedItems.isEmpty())

@@ -35,12 +35,12 @@ public:
     void setPaths(const QStringList &paths);
 
 signals:
-    void addRequested();
+    void addPathRequested();
     /// Emitted after the user has removed entries from the list.
     void pathsRemoved(const QStringList &remainingPaths);
 
 private:
-    void removeSelected();
+    void removeSelectedPaths();
 
     QString m_iconName;
     QListWidget *m_list;

@@ -11,7 +11,7 @@
 
 namespace das {
 
-void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidth)
+void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidthOf)
 {
     QHeaderView *header = table.horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
@@ -20,7 +20,7 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
     for (int column = 0; column < header->count(); ++column) {
         if (header->isSectionHidden(column))
             continue;
-        const int neededWidth = std::max(preferredWidth(column), header->sectionSizeHint(column));
+        const int neededWidth = std::max(preferredWidthOf(column), header->sectionSizeHint(column));
         columns.append({neededWidth, column});
         spareWidth -= neededWidth;
     }
@@ -56,8 +56,8 @@ PlanTable::PlanTable(const QString &objectName, QWidget *parent) : QTableView(pa
     horizontalHeader()->setStretchLastSection(true);
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSectionsClickable(false);
-    updateMetrics();
-    keepItemViewPaletteApplied(*this);
+    updateSizesFromFont();
+    usePaleSelectionColour(*this);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty())
             edit(index);
@@ -68,7 +68,7 @@ void PlanTable::setModel(QAbstractItemModel *model)
 {
     QTableView::setModel(model);
     for (int column = 0; column < model->columnCount(); ++column) {
-        if (model->headerData(column, Qt::Horizontal, StateDelegate::IconRole).toBool())
+        if (model->headerData(column, Qt::Horizontal, StateDelegate::IconNameRole).toBool())
             setItemDelegateForColumn(column, new StateDelegate(this));
     }
 }
@@ -79,10 +79,10 @@ void PlanTable::fitColumnsToWidth()
     distributeColumnWidths(*this, [this](int column) { return sizeHintForColumn(column); });
 }
 
-void PlanTable::setVisibleRowRange(int minimum, int maximum)
+void PlanTable::setVisibleRowRange(int minRows, int maxRows)
 {
-    m_minVisibleRowCount = minimum;
-    m_maxVisibleRowCount = maximum;
+    m_minVisibleRowCount = minRows;
+    m_maxVisibleRowCount = maxRows;
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     updateGeometry();
 }
@@ -104,7 +104,7 @@ int PlanTable::sizeHintForColumn(int column) const
 {
     const Grid grid(this);
     return std::max(QTableView::sizeHintForColumn(column) + grid.lines(1),
-                    grid.chars(m_minimumColumnWidths.value(column, 0)));
+                    grid.chars(m_minColumnChars.value(column, 0)));
 }
 
 void PlanTable::keyPressEvent(QKeyEvent *event)
@@ -136,7 +136,7 @@ void PlanTable::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        updateMetrics();
+        updateSizesFromFont();
 }
 
 void PlanTable::resizeEvent(QResizeEvent *event)
@@ -152,7 +152,7 @@ int PlanTable::heightForRows(int rows) const
     return horizontalHeader()->height() + rows * rowHeight + 2 * frameWidth();
 }
 
-void PlanTable::updateMetrics()
+void PlanTable::updateSizesFromFont()
 {
     const int rowHeight = Grid(this).lines(5.0 / 3);
     verticalHeader()->setMinimumSectionSize(rowHeight);
@@ -162,15 +162,15 @@ void PlanTable::updateMetrics()
 
 PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
                             const QString &accessibleName,
-                            const QList<qreal> &minColumnWidthsInChars, int stretchColumn)
+                            const QList<qreal> &minColumnWidthsInChars, int stretchColumnIndex)
 {
     auto *table = new PlanTable(objectName);
     table->setAccessibleName(accessibleName);
     table->setModel(model);
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->setMinimumColumnWidths(minColumnWidthsInChars);
+    table->setMinColumnChars(minColumnWidthsInChars);
     table->horizontalHeader()->setStretchLastSection(false);
-    table->horizontalHeader()->setSectionResizeMode(stretchColumn, QHeaderView::Stretch);
+    table->horizontalHeader()->setSectionResizeMode(stretchColumnIndex, QHeaderView::Stretch);
     return table;
 }
 

@@ -8,9 +8,9 @@
 namespace das {
 
 /// Resizes the visible columns to fill the viewport exactly, so that no horizontal scroll bar is
-/// needed. `preferredWidth` maps a column index to a width in pixels. Spare width is shared
+/// needed. `preferredWidthOf` maps a column index to a width in pixels. Spare width is shared
 /// equally; if width is lacking, the widest columns shrink first.
-void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidth);
+void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidthOf);
 
 /// The standard table of the wizard, with uniform row heights and no grid lines. The Tab key leaves
 /// the table. By default, columns fit their content and the last column takes the remaining width.
@@ -24,13 +24,13 @@ public:
     void setModel(QAbstractItemModel *model) override;
 
     /// Sets the minimum width of each column, in character widths.
-    void setMinimumColumnWidths(const QList<qreal> &widths) { m_minimumColumnWidths = widths; }
+    void setMinColumnChars(const QList<qreal> &widthsInChars) { m_minColumnChars = widthsInChars; }
     /// Distributes the table's width among the columns according to their content, now and after
     /// each resize. Call it again whenever the content changes.
     void fitColumnsToWidth();
-    /// Makes the table as tall as its rows, but between `minimum` and `maximum` rows. Use it for a
+    /// Makes the table as tall as its rows, but between `minRows` and `maxRows` rows. Use it for a
     /// table inside a form.
-    void setVisibleRowRange(int minimum, int maximum);
+    void setVisibleRowRange(int minRows, int maxRows);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -51,19 +51,19 @@ protected:
 
 private:
     int heightForRows(int rows) const;
-    void updateMetrics();
+    void updateSizesFromFont();
 
-    QList<qreal> m_minimumColumnWidths;
+    QList<qreal> m_minColumnChars;
     bool m_fitsColumnsToWidth = false;
     int m_minVisibleRowCount = 2;
     /// The maximum height of the table in rows, or 0 for no maximum.
     int m_maxVisibleRowCount = 0;
 };
 
-/// Creates a table whose rows can be selected but not edited. `minColumnWidthsInChars` are in
-/// character widths, and `stretchColumn` takes the remaining width.
+/// Creates a table whose rows can be selected but not edited. The column at `stretchColumnIndex`
+/// takes the width that the other columns leave.
 PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
                             const QString &accessibleName,
-                            const QList<qreal> &minColumnWidthsInChars, int stretchColumn);
+                            const QList<qreal> &minColumnWidthsInChars, int stretchColumnIndex);
 
 } // namespace das

@@ -27,7 +27,7 @@ QList<QWidget *> reachableTabStops(const QWidget *container)
 
 } // namespace
 
-Popover::Popover(QWidget *host) : QFrame(host), m_content(new QWidget)
+Popover::Popover(QWidget *coveredWidget) : QFrame(coveredWidget), m_content(new QWidget)
 {
     setBackgroundRole(QPalette::Window);
     hide();
@@ -50,19 +50,20 @@ QVBoxLayout *Popover::createTitledLayout(const QString &title)
 void Popover::openAt(QWidget *anchor, int width)
 {
     m_previouslyFocusedWidget = QApplication::focusWidget();
-    const QWidget *host = parentWidget();
-    const int widthWithShadow = std::min(width + 2 * kShadowWidth, host->width());
+    const QWidget *coveredWidget = parentWidget();
+    const int widthWithShadow = std::min(width + 2 * kShadowWidth, coveredWidget->width());
     setFixedWidth(widthWithShadow);
     const int preferredHeight = layout()->hasHeightForWidth()
                                     ? layout()->totalHeightForWidth(widthWithShadow)
                                     : sizeHint().height();
-    const int heightWithShadow = std::min(preferredHeight, host->height());
+    const int heightWithShadow = std::min(preferredHeight, coveredWidget->height());
     resize(widthWithShadow, heightWithShadow);
-    const QPoint anchorBottomLeft = anchor->mapTo(host, QPoint(0, anchor->height()));
-    const int top = anchorBottomLeft.y() + heightWithShadow <= host->height()
+    const QPoint anchorBottomLeft = anchor->mapTo(coveredWidget, QPoint(0, anchor->height()));
+    const int top = anchorBottomLeft.y() + heightWithShadow <= coveredWidget->height()
                         ? anchorBottomLeft.y()
                         : anchorBottomLeft.y() - anchor->height() - heightWithShadow;
-    move(std::clamp(anchorBottomLeft.x() - kShadowWidth, 0, host->width() - widthWithShadow),
+    move(std::clamp(anchorBottomLeft.x() - kShadowWidth, 0,
+                    coveredWidget->width() - widthWithShadow),
          std::max(0, top));
     show();
     raise();
@@ -77,10 +78,10 @@ void Popover::growToFitContent()
         return;
     m_content->layout()->invalidate();
     layout()->invalidate();
-    const int hostHeight = parentWidget()->height();
+    const int parentHeight = parentWidget()->height();
     const int heightWithShadow =
-        std::min(std::max(height(), layout()->totalHeightForWidth(width())), hostHeight);
-    setGeometry(x(), std::min(y(), hostHeight - heightWithShadow), width(), heightWithShadow);
+        std::min(std::max(height(), layout()->totalHeightForWidth(width())), parentHeight);
+    setGeometry(x(), std::min(y(), parentHeight - heightWithShadow), width(), heightWithShadow);
 }
 
 void Popover::closeAndReturnFocus()

@@ -13,11 +13,11 @@ class Popover : public QFrame {
     Q_OBJECT
 
 public:
-    /// Creates a hidden popover that floats over `host`, which is a page or the window.
-    explicit Popover(QWidget *host);
+    /// Creates a hidden popover that floats over `coveredWidget`, which is a page or the window.
+    explicit Popover(QWidget *coveredWidget);
 
     /// Opens the popover below `anchor`, or above it if there is no room below. `width` is in
-    /// pixels and is limited to the width of the host widget.
+    /// pixels and is limited to the width of the covered widget.
     void openAt(QWidget *anchor, int width);
     void closeAndReturnFocus();
     /// Returns the widget that holds the popover's content, inside the drop shadow.
@@ -30,7 +30,8 @@ signals:
     void closed();
 
 protected:
-    /// Increases the popover's height after its content has grown, up to the host widget's height.
+    /// Increases the popover's height after its content has grown, up to the covered widget's
+    /// height.
     void growToFitContent();
     /// Called when the user presses Enter, unless a push button has the focus.
     virtual void accept() {}

@@ -42,7 +42,8 @@ protected:
             if (block.blockFormat().headingLevel() == 0 ||
                 block.text().toLower().replace(u' ', u'-') != name.fragment())
                 continue;
-            // Scroll to the end first, so that the heading ends up at the top of the viewport.
+            // Qt scrolls only as far as needed to show the cursor. Approach the heading from the
+            // end of the document, so that it appears at the top of the viewport.
             moveCursor(QTextCursor::End);
             setTextCursor(QTextCursor(block));
         }

@@ -46,8 +46,8 @@ void RememberCheck::load()
     emit changed();
 }
 
-void addRememberCheck(FormRow &row, PlanSession &session, const QString &passwordName,
-                      const QString &objectName)
+void addRememberPasswordBox(FormRow &row, PlanSession &session, const QString &passwordName,
+                            const QString &objectName)
 {
     auto *checkBox = new RememberCheck(session, passwordName, objectName, &row);
     row.addWidgetBelow(checkBox);

@@ -34,7 +34,7 @@ private:
 
 /// Adds a RememberCheck below the password field in `row`, and keeps the row's explanation up to
 /// date with whether the password is saved.
-void addRememberCheck(FormRow &row, PlanSession &session, const QString &passwordName,
-                      const QString &objectName);
+void addRememberPasswordBox(FormRow &row, PlanSession &session, const QString &passwordName,
+                            const QString &objectName);
 
 } // namespace das

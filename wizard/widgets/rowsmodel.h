@@ -21,7 +21,7 @@ struct RowColumn {
     /// Returns the name of the state icon shown before the text, such as "running". Optional.
     CellGetter icon{};
     CellGetter toolTip{};
-    /// The help text for the column header; see setHelp().
+    /// The column's help text, shown as the header's tool tip and in the page's help dialog.
     QString help = {};
     /// Whether the cells can be edited. An editable column must have a help text.
     bool isEditable = false;
@@ -60,7 +60,7 @@ public:
         const auto readCell = [&](const auto &getter) {
             return getter ? getter(m_rows[index.row()]) : QVariant();
         };
-        if (role == StateDelegate::IconRole)
+        if (role == StateDelegate::IconNameRole)
             return readCell(column.icon);
         if (role == Qt::ToolTipRole)
             return readCell(column.toolTip);
@@ -73,9 +73,9 @@ public:
         const RowColumn<Row> &column = m_columns[section];
         if (role == Qt::TextAlignmentRole)
             return alignmentOf(column);
-        if (role == StateDelegate::IconRole)
+        if (role == StateDelegate::IconNameRole)
             return bool(column.icon);
-        return role == Qt::DisplayRole ? column.title : columnHelpHeaderData(column.help, role);
+        return role == Qt::DisplayRole ? column.title : headerDataForHelp(column.help, role);
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override
     {

@@ -10,9 +10,9 @@ namespace das {
 
 namespace {
 
-/// A helper widget that makes screen readers speak a text, because Qt lacks an announcement event
-/// before version 6.8. It sends QAccessible::ObjectShow for Linux and QAccessible::Alert for other
-/// systems.
+/// A one-pixel widget that makes screen readers speak a text, because Qt lacks an announcement
+/// event before version 6.8. It sets the text as its accessible name and then sends two events:
+/// QAccessible::ObjectShow for Linux and QAccessible::Alert for other systems.
 class Announcer : public QWidget {
     Q_OBJECT
 
@@ -79,7 +79,7 @@ QAccessibleInterface *createAccessibleInterface(const QString &className, QObjec
 
 } // namespace
 
-void prepareForScreenReaders()
+void installAccessibilityWorkarounds()
 {
     QAccessible::installFactory(createAccessibleInterface);
 }

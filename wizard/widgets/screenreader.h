@@ -6,9 +6,9 @@ class QWidget;
 
 namespace das {
 
-/// Installs the accessibility interfaces that work around gaps in Qt 6.4. Call it before the first
-/// window is shown.
-void prepareForScreenReaders();
+/// Replaces Qt 6.4's accessibility interfaces for widgets such as QScrollArea and QGraphicsView.
+/// Call it before the first window is shown.
+void installAccessibilityWorkarounds();
 
 /// Makes screen readers announce `text`, regardless of which widget has the focus. Does nothing if
 /// `sourceWidget` is not visible.

@@ -15,22 +15,22 @@ SecondaryLabel::SecondaryLabel(const QString &text, QWidget *parent) : QLabel(te
     applyColour();
 }
 
-void SecondaryLabel::setScale(qreal scale)
+void SecondaryLabel::setFontScale(qreal scale)
 {
     setFont(scaledFont(QApplication::font(), scale));
 }
 
-void SecondaryLabel::setSecondary(bool on)
+void SecondaryLabel::setUsesSecondaryColour(bool enabled)
 {
-    m_usesSecondaryColour = on;
+    m_usesSecondaryColour = enabled;
     applyColour();
 }
 
 int SecondaryLabel::heightForWidth(int width) const
 {
     const HeightCacheKey cacheKey{text(), font(), contentsMargins()};
-    if (cacheKey != m_heightCacheKey) {
-        m_heightCacheKey = cacheKey;
+    if (cacheKey != m_cachedHeightInputs) {
+        m_cachedHeightInputs = cacheKey;
         m_heightByWidthCache.clear();
     }
     if (!m_heightByWidthCache.contains(width))
@@ -47,7 +47,8 @@ void SecondaryLabel::changeEvent(QEvent *event)
 
 void SecondaryLabel::applyColour()
 {
-    // Set both colour roles, because QLabel uses Text instead of WindowText on a Base background.
+    // Set both QPalette::WindowText and QPalette::Text, because QLabel uses the latter if its
+    // background role is QPalette::Base.
     const QPalette applicationPalette = QApplication::palette();
     const QColor colour = m_usesSecondaryColour ? secondaryTextColour(applicationPalette)
                                                 : applicationPalette.color(QPalette::Text);

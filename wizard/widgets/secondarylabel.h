@@ -14,9 +14,9 @@ public:
     explicit SecondaryLabel(const QString &text = {}, QWidget *parent = nullptr);
 
     /// Sets whether the label uses the secondary colour (the default) or the normal text colour.
-    void setSecondary(bool on);
+    void setUsesSecondaryColour(bool enabled);
     /// Sets the font size relative to the application's font, such as 0.9 for counts and durations.
-    void setScale(qreal scale);
+    void setFontScale(qreal scale);
 
     /// Returns the height of the wrapped text. Results are cached, because layouts call this
     /// function often and wrapping is slow.
@@ -38,7 +38,7 @@ private:
     };
 
     bool m_usesSecondaryColour = true;
-    mutable HeightCacheKey m_heightCacheKey;
+    mutable HeightCacheKey m_cachedHeightInputs;
     mutable QHash<int, int> m_heightByWidthCache; ///< The label's height, keyed by width.
 };
 

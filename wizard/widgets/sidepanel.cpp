@@ -25,7 +25,7 @@ QToolButton *newUndoRedoButton(QUndoStack &stack, bool isUndo)
     const QString id = isUndo ? u"undo"_s : u"redo"_s;
     QToolButton *button = newToolButton(id, {}, id + u"Button"_s);
     button->setFocusPolicy(Qt::TabFocus);
-    const auto updateButton = [button, &stack, isUndo] {
+    const auto syncButtonWithStack = [button, &stack, isUndo] {
         const bool canUndoOrRedo = isUndo ? stack.canUndo() : stack.canRedo();
         const QString name = isUndo ? SidePanel::tr("Undo") : SidePanel::tr("Redo");
         const QString commandText = isUndo ? stack.undoText() : stack.redoText();
@@ -33,10 +33,10 @@ QToolButton *newUndoRedoButton(QUndoStack &stack, bool isUndo)
         button->setToolTip(canUndoOrRedo ? name + u' ' + commandText : name);
         button->setAccessibleName(button->toolTip());
     };
-    QObject::connect(&stack, &QUndoStack::indexChanged, button, updateButton);
+    QObject::connect(&stack, &QUndoStack::indexChanged, button, syncButtonWithStack);
     QObject::connect(button, &QToolButton::clicked, &stack,
                      isUndo ? &QUndoStack::undo : &QUndoStack::redo);
-    updateButton();
+    syncButtonWithStack();
     return button;
 }
 
@@ -51,7 +51,7 @@ SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, Q
     setBackgroundRole(QPalette::Base);
     auto *layout = new QVBoxLayout(this);
     // Leave one pixel for the line that separates the side panel from the page.
-    layout->setContentsMargins(directionalMargins(0, 0, 1, 0));
+    layout->setContentsMargins(marginsMirroredForRtl(0, 0, 1, 0));
     layout->setSpacing(0);
     layout->addWidget(createHeader(undoStack, planMenu));
     layout->addWidget(m_stepList, 1);
@@ -61,12 +61,12 @@ SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, Q
     connect(&steps, &StepModel::modelReset, this, &SidePanel::updateStepListWidth);
 }
 
-void SidePanel::setPlan(const QString &name, const QString &saveState)
+void SidePanel::showPlanName(const QString &name, const QString &saveStatusText)
 {
     m_planMenuButton->setText(name);
     m_planMenuButton->setAccessibleName(tr("Plan %1").arg(name));
     m_planMenuButton->updateGeometry();
-    m_saveStateLabel->setText(saveState);
+    m_saveStateLabel->setText(saveStatusText);
 }
 
 void SidePanel::setIssueCounts(const IssueCounts &counts)
@@ -112,8 +112,8 @@ QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
     const Grid grid(QApplication::font());
     auto *header = new QWidget;
     auto *column = new QVBoxLayout(header);
-    column->setContentsMargins(directionalMargins(grid.lines(5.0 / 9), grid.lines(3.0 / 5),
-                                                  grid.lines(1.0 / 3), grid.lines(1.0 / 3)));
+    column->setContentsMargins(marginsMirroredForRtl(grid.lines(5.0 / 9), grid.lines(3.0 / 5),
+                                                     grid.lines(1.0 / 3), grid.lines(1.0 / 3)));
     column->setSpacing(grid.lines(1.0 / 9));
     auto *row = new QHBoxLayout;
     row->setSpacing(0);
@@ -132,9 +132,9 @@ QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
     column->addLayout(row);
     m_saveStateLabel = new SecondaryLabel;
     m_saveStateLabel->setObjectName(u"planState"_s);
-    m_saveStateLabel->setScale(0.9);
+    m_saveStateLabel->setFontScale(0.9);
     m_saveStateLabel->setWordWrap(false);
-    m_saveStateLabel->setContentsMargins(directionalMargins(grid.lines(1.0 / 3), 0, 0, 0));
+    m_saveStateLabel->setContentsMargins(marginsMirroredForRtl(grid.lines(1.0 / 3), 0, 0, 0));
     column->addWidget(m_saveStateLabel);
     return header;
 }
@@ -145,7 +145,7 @@ QWidget *SidePanel::createFooter()
     auto *footer = new QWidget;
     auto *row = new QHBoxLayout(footer);
     row->setContentsMargins(
-        directionalMargins(16, grid.lines(1.0 / 3), grid.lines(1.0 / 6), grid.lines(2.0 / 3)));
+        marginsMirroredForRtl(16, grid.lines(1.0 / 3), grid.lines(1.0 / 6), grid.lines(2.0 / 3)));
     row->setSpacing(0);
     for (const QString &name : {u"error"_s, u"warning"_s, u"hint"_s}) {
         auto *severityIcon = new StateIcon(name);
@@ -155,10 +155,10 @@ QWidget *SidePanel::createFooter()
         m_issueCountIcons.append(severityIcon);
         auto *count = new SecondaryLabel;
         count->setObjectName(name + u"Count"_s);
-        count->setScale(0.9);
+        count->setFontScale(0.9);
         count->setWordWrap(false);
         count->setContentsMargins(
-            directionalMargins(grid.lines(1.0 / 6), 0, grid.lines(1.0 / 6), 0));
+            marginsMirroredForRtl(grid.lines(1.0 / 6), 0, grid.lines(1.0 / 6), 0));
         row->addWidget(count);
         m_issueCountLabels.append(count);
     }

@@ -27,7 +27,7 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const QRect iconRect(cell.left(), cell.top() + (cell.height() - iconSize) / 2, iconSize,
                          iconSize);
     const QRect textRect = cell.adjusted(iconSize + Grid(item.font).lines(1.0 / 2), 0, 0, 0);
-    const QString iconName = index.data(IconRole).toString();
+    const QString iconName = index.data(IconNameRole).toString();
     if (!iconName.isEmpty())
         paintStateIcon(*painter, QStyle::visualRect(item.direction, item.rect, iconRect), iconName,
                        *view);

@@ -9,9 +9,9 @@ class StateDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    /// The item data role for the name of a cell's icon, such as "running". For this role,
-    /// headerData() must return true if the column has icons.
-    static constexpr int IconRole = Qt::UserRole;
+    /// The item data role for the name of a cell's icon, such as "running". The model's
+    /// headerData() also answers this role, with true for each column that has icons.
+    static constexpr int IconNameRole = Qt::UserRole;
 
     using QStyledItemDelegate::QStyledItemDelegate;
 

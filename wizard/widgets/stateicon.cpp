@@ -28,7 +28,7 @@ public:
 
     /// Returns the spinner's current rotation in degrees. Also schedules a repaint of `widget` for
     /// the next frame, unless animations are disabled.
-    int angle(QWidget *widget)
+    int angleForNextPaint(QWidget *widget)
     {
         if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) > 0) {
             if (!m_widgetsToRepaint.contains(widget))
@@ -59,7 +59,8 @@ private:
     int m_angleDegrees = 0;
 };
 
-/// Paints the icon `name`. The "running" icon is rotated, and `widget` is repainted to animate it.
+/// Paints the icon `name`. The "running" icon is painted as a spinner at its current angle, and a
+/// repaint of `widget` is scheduled for the next frame.
 void paintIconOrSpinner(QPainter &painter, QRect rect, const QString &name, QWidget *widget,
                         QIcon::Mode mode)
 {
@@ -78,8 +79,8 @@ void paintIconOrSpinner(QPainter &painter, QRect rect, const QString &name, QWid
 
 int spinnerAngle(QWidget *widget)
 {
-    static SpinnerTimer timer;
-    return timer.angle(widget);
+    static SpinnerTimer sharedSpinnerTimer;
+    return sharedSpinnerTimer.angleForNextPaint(widget);
 }
 
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
@@ -108,9 +109,9 @@ void StateIcon::setIconSize(int size)
     update();
 }
 
-void StateIcon::setAlignedToFirstLine(bool on)
+void StateIcon::setAlignedToFirstLine(bool aligned)
 {
-    m_isAlignedToFirstLine = on;
+    m_isAlignedToFirstLine = aligned;
     updateGeometry();
 }
 

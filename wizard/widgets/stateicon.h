@@ -21,7 +21,7 @@ public:
     void setIconSize(int size);
     /// Sets whether the icon is moved down to line up with the first line of the text beside it.
     /// The default is true.
-    void setAlignedToFirstLine(bool on);
+    void setAlignedToFirstLine(bool aligned);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }

@@ -21,9 +21,10 @@ struct StepRowGeometry {
     explicit StepRowGeometry(const QRect &row)
     {
         const Grid grid(QApplication::font());
-        highlight = row.adjusted(grid.lines(1.0 / 3), 0, -grid.lines(1.0 / 3), 0);
-        currentStepMarker = QRect(highlight.left(), highlight.top() + highlight.height() / 7, 3,
-                                  highlight.height() - 2 * (highlight.height() / 7));
+        highlightRect = row.adjusted(grid.lines(1.0 / 3), 0, -grid.lines(1.0 / 3), 0);
+        currentStepMarker =
+            QRect(highlightRect.left(), highlightRect.top() + highlightRect.height() / 7, 3,
+                  highlightRect.height() - 2 * (highlightRect.height() / 7));
         const int iconSize = 16;
         icon = QRect(row.left() + iconSize,
                      row.top() + grid.lines(1.0 / 6) + (grid.lines() - iconSize) / 2, iconSize,
@@ -35,7 +36,7 @@ struct StepRowGeometry {
         summary.setHeight(Grid(scaledFont(QApplication::font(), 0.9)).lines());
     }
 
-    QRect highlight;
+    QRect highlightRect;
     QRect currentStepMarker;
     QRect icon;
     QRect title;
@@ -100,8 +101,8 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->setPen(Qt::NoPen);
     if (isCurrentStep || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
         painter->setBrush(isCurrentStep ? selectionTint(option.palette)
-                                        : hoverTint(option.palette));
-        painter->drawRoundedRect(geometry.highlight, radius, radius);
+                                        : hoverBackgroundColour(option.palette));
+        painter->drawRoundedRect(geometry.highlightRect, radius, radius);
     }
     const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
     if (isCurrentStep)
@@ -109,7 +110,8 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     if (isFocusedRow && option.widget != nullptr && option.widget->hasFocus()) {
         painter->setPen(QPen(accent, 2));
         painter->setBrush(Qt::NoBrush);
-        painter->drawRoundedRect(QRectF(geometry.highlight).adjusted(1, 1, -1, -1), radius, radius);
+        painter->drawRoundedRect(QRectF(geometry.highlightRect).adjusted(1, 1, -1, -1), radius,
+                                 radius);
     }
     const auto state = index.data(StepModel::StateRole).value<StepState>();
     const QString summary = index.data(StepModel::SummaryRole).toString();

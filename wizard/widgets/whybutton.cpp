@@ -15,12 +15,12 @@ WhyButton::WhyButton()
     setAutoRaise(true);
     setFocusPolicy(Qt::TabFocus);
     connect(this, &QToolButton::clicked, this, [this] {
-        const ProductFact &fact = *documentationForRule(m_ruleId);
-        openTextViewer(window(), fact.title)->setMarkdown(fact.text);
+        const ProductFact &ruleDocumentation = *documentationForRule(m_ruleId);
+        openTextViewer(window(), ruleDocumentation.title)->setMarkdown(ruleDocumentation.text);
     });
 }
 
-void WhyButton::setRule(const QString &ruleId)
+void WhyButton::setRuleId(const QString &ruleId)
 {
     m_ruleId = ruleId;
     setVisible(documentationForRule(ruleId) != nullptr);

@@ -14,7 +14,7 @@ public:
 
     /// Sets the validation rule to explain. The button is hidden if no explanation is documented
     /// for that rule.
-    void setRule(const QString &ruleId);
+    void setRuleId(const QString &ruleId);
 
 private:
     QString m_ruleId;

@@ -35,7 +35,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_pages(new WizardPages(*this, session, pages)),
       m_stepModel(new StepModel(this))
 {
-    prepareForScreenReaders();
+    installAccessibilityWorkarounds();
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
     installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.
@@ -232,7 +232,7 @@ void SetupWizard::connectPage(PlanPage &page)
 {
     page.setDialogs(*m_dialogs);
     connect(&page, &PlanPage::statusChanged, this, &SetupWizard::refresh);
-    connect(&page, &PlanPage::reloaded, this, &SetupWizard::refreshFooter);
+    connect(&page, &PlanPage::widgetsReloaded, this, &SetupWizard::refreshFooter);
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
     connect(&page, &PlanPage::openPlanRequested, m_planFiles, &PlanFiles::open);
@@ -298,7 +298,7 @@ void SetupWizard::refreshFooter()
 
 void SetupWizard::refreshTitle()
 {
-    m_sidePanel->setPlan(m_session.name(), m_session.saveStatusText());
+    m_sidePanel->showPlanName(m_session.name(), m_session.saveStatusText());
     setWindowTitle(tr("%1[*] - DAS Setup").arg(m_session.name()));
     setWindowModified(m_session.isModified());
 }
@@ -357,7 +357,7 @@ void SetupWizard::focusFirstIssue()
     if (!issues.isEmpty())
         page->focusField(issues.first().where);
     else if (page->reasonNotReady().isEmpty())
-        page->focusConnectionTest();
+        page->focusConnectionTestButton();
 }
 
 AllIssues &SetupWizard::issuesPopover()
