@@ -88,7 +88,7 @@ private slots:
     {
         test::samplePlanWithHomes(m_folder.path()); // names no pack that is there
         const CliRun noPack = runCliCommand(
-            {u"ansible"_s, test::samplePlanFile(m_folder.path()), u"--out"_s, path(u"none"_s)});
+            {u"ansible"_s, test::samplePlanPath(m_folder.path()), u"--out"_s, path(u"none"_s)});
         QCOMPARE(noPack.exitCode, int(ExitFailure));
         QCOMPARE(runCliCommand({u"ansible"_s, path(u"sample/sample.dasplan"_s)}).exitCode,
                  int(ExitUsage));

@@ -55,7 +55,7 @@ private slots:
     void second_apply_changes_nothing()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree once = test::snapshotTree(homes());
+        const test::FolderSnapshot once = test::snapshotTree(homes());
         const CliRun again = apply();
         QCOMPARE(again.exitCode, int(ExitDone));
         QVERIFY(again.out.isEmpty());
@@ -111,7 +111,7 @@ private slots:
         const QString carbon = home(u"analyzer1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbon, edited, kPublicFileMode));
-        const test::Tree before = test::snapshotTree(homes());
+        const test::FolderSnapshot before = test::snapshotTree(homes());
 
         const CliRun refused = restore({});
         QCOMPARE(refused.exitCode, int(ExitNegative));
@@ -134,13 +134,13 @@ private slots:
         const QByteArray second = planToJson(m_plan);
         const auto applied = [this](const QByteArray &plan) {
             if (!writeFile(planFile(), plan, kPublicFileMode) || apply().exitCode != ExitDone)
-                return test::Tree();
+                return test::FolderSnapshot();
             return test::withoutModificationTimes(test::snapshotTree(homes()));
         };
-        const test::Tree fresh = applied(second);
+        const test::FolderSnapshot fresh = applied(second);
         QCOMPARE(restore({}).exitCode, int(ExitDone));
         QVERIFY(!fresh.isEmpty());
-        const test::Tree one = applied(first);
+        const test::FolderSnapshot one = applied(first);
         QVERIFY(!test::firstDifference(one, fresh).isEmpty());
         QCOMPARE(test::firstDifference(applied(second), fresh), QString());
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
@@ -209,7 +209,8 @@ private slots:
     {
         const QByteArray without = readFile(planFile()).value();
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree plain = test::withoutModificationTimes(test::snapshotTree(homes()));
+        const test::FolderSnapshot plain =
+            test::withoutModificationTimes(test::snapshotTree(homes()));
         m_plan.cluster.secureVault = true;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(apply().exitCode, int(ExitDone));
@@ -227,7 +228,7 @@ private slots:
     void damaged_backup_in_one_home_prevents_restoring_any_home()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree before = test::snapshotTree(homes());
+        const test::FolderSnapshot before = test::snapshotTree(homes());
         const QString copy =
             backupsOf(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
         QVERIFY_OK(writeFile(copy, {}, kPublicFileMode));
@@ -417,7 +418,7 @@ private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QString homes() const { return path(u"homes"_s); }
     QString home(const QString &node) const { return homes() + u'/' + node; }
-    QString planFile() const { return test::samplePlanFile(m_folder->path()); }
+    QString planFile() const { return test::samplePlanPath(m_folder->path()); }
     CliRun apply() const { return runCliCommand({u"apply"_s, planFile()}); }
 
     CliRun restore(const QStringList &options) const
@@ -438,9 +439,9 @@ private:
     }
 
     /// The part of the first snapshot that is one home's.
-    test::Tree stockOf(const QString &node) const
+    test::FolderSnapshot stockOf(const QString &node) const
     {
-        test::Tree tree;
+        test::FolderSnapshot tree;
         for (auto entry = m_stock.cbegin(); entry != m_stock.cend(); ++entry) {
             if (entry.key().startsWith(node + u'/'))
                 tree.insert(entry.key().mid(node.size() + 1), *entry);
@@ -450,7 +451,7 @@ private:
 
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
-    test::Tree m_stock;
+    test::FolderSnapshot m_stock;
 };
 
 } // namespace das

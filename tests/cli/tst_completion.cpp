@@ -73,7 +73,7 @@ void TestCompletion::shell_offers_every_verb_and_option()
     QCOMPARE(setOf(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
     for (const Command &command : commands())
         QCOMPARE(setOf(complete({kProgram, command.name, u"--"_s}, {})),
-                 longOptionsOf(command) + QSet{u"--help"_s});
+                 acceptedLongOptions(command) + QSet{u"--help"_s});
 }
 
 void TestCompletion::bash_completes_option_values_data()

@@ -36,7 +36,7 @@ const QString kRecord = u"DAS_SETUP_RECORD"_s;
 
 QString goldens()
 {
-    return test::testFolder() + u"/goldens/"_s;
+    return test::testSourcesFolder() + u"/goldens/"_s;
 }
 
 bool isRecording()
@@ -46,7 +46,7 @@ bool isRecording()
 
 void addFolder(Outputs &outputs, const QString &name, const QString &folder)
 {
-    const test::Tree tree = test::snapshotTree(folder);
+    const test::FolderSnapshot tree = test::snapshotTree(folder);
     for (auto file = tree.cbegin(); file != tree.cend(); ++file) {
         const bool isRecord = file.key().endsWith(u".das-setup-files"_s); // hashes of the others
         if (!isRecord && QFileInfo(folder + u'/' + file.key()).isFile())
@@ -85,7 +85,7 @@ void addDiffs(Outputs &outputs, const QByteArray &diff)
 /// twice.
 void removeKnown(Outputs &outputs)
 {
-    const QString sources = test::sourceFolder() + u"/resources/ansible/"_s;
+    const QString sources = test::projectRootFolder() + u"/resources/ansible/"_s;
     const Outputs all = outputs;
     outputs.removeIf([&](const Outputs::iterator &output) {
         if (!output.key().startsWith("rollout/"_L1))

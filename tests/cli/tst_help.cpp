@@ -27,7 +27,7 @@ public:
 
 QByteArray fileText(const QString &path)
 {
-    QFile file(sourceFolder() + u'/' + path);
+    QFile file(projectRootFolder() + u'/' + path);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(path));
     return file.readAll();
@@ -52,7 +52,7 @@ QString faultOf(const QString &call)
     if (command == known.end())
         return u"no such verb"_s;
     const QSet<QString> given = longOptionsIn(call);
-    if (!longOptionsOf(*command).contains(given))
+    if (!acceptedLongOptions(*command).contains(given))
         return u"no such option"_s;
     const QStringList words = call.split(u' ').mid(2);
     for (const CommandOption &option : command->options) {
@@ -117,7 +117,7 @@ void TestHelp::every_verb_has_help()
         const QString help = QString::fromUtf8(run.out);
         QVERIFY(help.startsWith(u"Usage: "_s + verbSynopsis(command)));
         QVERIFY2(!command.examples.isEmpty(), qPrintable(command.name));
-        QCOMPARE(longOptionsIn(help), longOptionsOf(command) + QSet{u"--help"_s});
+        QCOMPARE(longOptionsIn(help), acceptedLongOptions(command) + QSet{u"--help"_s});
         for (const CommandOption &option : command.options) {
             QVERIFY2(option.isPositional() || option.kind == OptionKind::Flag ||
                          !option.value.isEmpty(),
@@ -196,7 +196,7 @@ void TestHelp::usage_error_is_explained()
 
 void TestHelp::man_page_lists_every_verb()
 {
-    const QString page = manPage(kProgram);
+    const QString page = manPageSource(kProgram);
     QSet<QString> all{u"--help"_s, u"--version"_s};
     for (const Command &command : commands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
@@ -205,7 +205,7 @@ void TestHelp::man_page_lists_every_verb()
             QVERIFY2(section.contains(u"\n.TP\n"_s + option.name), qPrintable(option.name));
         for (const QString &example : command.examples)
             QVERIFY2(section.contains(example), qPrintable(example));
-        all += longOptionsOf(command);
+        all += acceptedLongOptions(command);
     }
     QCOMPARE(longOptionsIn(page), all); // The template must not name an option that is gone.
     QVERIFY(manSection(page, u".SH ENVIRONMENT"_s).contains(u"DAS_SETUP_SVN_PASSWORD"_s));
@@ -217,7 +217,7 @@ void TestHelp::guide_lists_every_verb()
 {
     const QString path = u"resources/guide/verbs.md"_s;
     if (qEnvironmentVariableIsSet("DAS_SETUP_RECORD")) {
-        QFile file(sourceFolder() + u'/' + path);
+        QFile file(projectRootFolder() + u'/' + path);
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(verbsPage().toUtf8());
     }
@@ -230,10 +230,10 @@ void TestHelp::every_example_is_a_valid_command()
     QCOMPARE(faultOf(u"das-setup nonsense"_s), u"no such verb"_s);
     QCOMPARE(faultOf(u"das-setup check a --frob"_s), u"no such option"_s);
     QCOMPARE(faultOf(u"das-setup bundle --out b"_s), u"PLAN is missing"_s);
-    QString text = QString::fromUtf8(runCliCommand({u"--help"_s}).out) + manPage(kProgram) +
+    QString text = QString::fromUtf8(runCliCommand({u"--help"_s}).out) + manPageSource(kProgram) +
                    QString::fromUtf8(fileText(u"README.md"_s));
     for (const QString &page :
-         QDir(sourceFolder() + u"/resources/guide"_s).entryList({u"*.md"_s}, QDir::Files))
+         QDir(projectRootFolder() + u"/resources/guide"_s).entryList({u"*.md"_s}, QDir::Files))
         text += QString::fromUtf8(fileText(u"resources/guide/"_s + page));
     const QStringList calls = callsIn(text);
     QVERIFY(calls.size() > 40);

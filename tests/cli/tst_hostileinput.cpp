@@ -351,7 +351,7 @@ private:
 
     QString savedPlan() const
     {
-        const QString file = test::samplePlanFile(m_folder->path());
+        const QString file = test::samplePlanPath(m_folder->path());
         put(file, planToJson(m_plan));
         return file;
     }

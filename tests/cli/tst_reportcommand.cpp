@@ -26,7 +26,7 @@ class TestReportCommand : public QObject {
     QString report() const
     {
         const test::CliRun run =
-            test::runCliCommand({u"report"_s, test::samplePlanFile(m_folder->path()), u"--out"_s,
+            test::runCliCommand({u"report"_s, test::samplePlanPath(m_folder->path()), u"--out"_s,
                                  path(u"report.html"_s)});
         if (run.exitCode != ExitDone)
             return QString::fromUtf8(run.err);
@@ -67,7 +67,7 @@ private slots:
         m_plan.nodes[1].hostName = u"</td></table><img src=x>"_s;
         m_plan.deploymentSync.url = u"http://das:svn-secret@svn.example.com/svn/das"_s;
         QVERIFY_OK(
-            writeFile(test::samplePlanFile(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+            writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
         const QString texts = report();
         QVERIFY2(texts.contains(m_plan.nodes[0].id), qPrintable(texts));
         QVERIFY(texts.contains(m_plan.nodes[1].hostName));
@@ -77,7 +77,7 @@ private slots:
     void report_lists_deployments_with_their_dates()
     {
         QVERIFY(!report().contains("Deployments"_L1));
-        const QString file = test::samplePlanFile(m_folder->path());
+        const QString file = test::samplePlanPath(m_folder->path());
         QCOMPARE(test::runCliCommand({u"apply"_s, file}).exitCode, int(ExitDone));
         const QString written = report();
         QCOMPARE(written.count("\ndeployed\n"_L1), m_plan.nodes.size());

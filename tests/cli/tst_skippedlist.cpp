@@ -21,7 +21,7 @@ class ExampleTest : public QObject {
     Q_OBJECT
 
 private slots:
-    void passes() { QVERIFY(!test::sourceFolder().isEmpty()); }
+    void passes() { QVERIFY(!test::projectRootFolder().isEmpty()); }
     void needs_stock() { DAS_NEEDS_STOCK(); }
     void loses_cases() { QVERIFY(test::unpackedPackNames().isEmpty()); }
     void needs_root_data()
@@ -40,7 +40,7 @@ private slots:
     void lists_each_skipped_function_once_under_its_reason()
     {
         QCOMPARE(skippedListAfterRunning(QString()),
-                 "Skipped tests, by reason:\n\n  "_ba + test::kNoUnpackedPacksMessage +
+                 "Skipped tests, by reason:\n\n  "_ba + test::kMissingPacksMessage +
                      "\n"
                      "    tst_example: loses_cases (some cases)\n"
                      "    tst_example: needs_stock\n"
@@ -77,7 +77,7 @@ private:
         shell.setWorkingDirectory(folder.path());
         shell.start(u"sh"_s,
                     {u"-c"_s, u"ctest >/dev/null && sh \"$0\" Testing/Temporary/LastTest.log"_s,
-                     test::sourceFolder() + u"/packaging/skipped.sh"_s});
+                     test::projectRootFolder() + u"/packaging/skipped.sh"_s});
         shell.waitForFinished(-1);
         return shell.readAllStandardOutput();
     }

@@ -243,12 +243,13 @@ private slots:
             if (file.endsWith(".xml"_L1) && isXml(text))
                 QVERIFY2(isXml(hidden), hidden.constData());
             put(path(u"hidden"_s), hidden);
-            const CliRun filled = shell(
-                {u"-c"_s,
-                 u"LC_ALL=C; export LC_ALL; home=$1 become=; . $0/owner.sh; . $0/secrets.sh;"
-                 "with_secrets fill $2 $3"_s,
-                 test::sourceFolder() + u"/resources/scripts"_s, node, file, path(u"hidden"_s)},
-                path(u"tools"_s));
+            const CliRun filled =
+                shell({u"-c"_s,
+                       u"LC_ALL=C; export LC_ALL; home=$1 become=; . $0/owner.sh; . $0/secrets.sh;"
+                       "with_secrets fill $2 $3"_s,
+                       test::projectRootFolder() + u"/resources/scripts"_s, node, file,
+                       path(u"hidden"_s)},
+                      path(u"tools"_s));
             QCOMPARE(filled.out, text);
         }
     }
@@ -319,7 +320,8 @@ private slots:
         setUpByHand();
         import();
         const QString node = u"receiver2"_s;
-        test::Tree expected = test::withoutModificationTimes(test::snapshotTree(home(node)));
+        test::FolderSnapshot expected =
+            test::withoutModificationTimes(test::snapshotTree(home(node)));
         for (test::TreeEntry &entry : expected)
             entry.content.replace("Old-Secret", "new &lt;&amp;");
         qputenv(kDatabasePasswordVariable, "new <&");
@@ -368,7 +370,7 @@ private slots:
         qputenv(kDatabasePasswordVariable, "New-Secret");
         bundle(node);
         append(home(node) + kConf + file, "<!-- since -->");
-        const test::Tree before = test::snapshotTree(home(node));
+        const test::FolderSnapshot before = test::snapshotTree(home(node));
         const CliRun refused = applyBundle(node);
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.err.contains(file.toUtf8() + " has changed since"),

@@ -151,7 +151,7 @@ private slots:
 private:
     QString savedPlan() const
     {
-        const QString file = test::samplePlanFile(m_folder->path());
+        const QString file = test::samplePlanPath(m_folder->path());
         if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             qFatal("cannot write the plan");
         return file;

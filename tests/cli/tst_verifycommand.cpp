@@ -195,7 +195,7 @@ private slots:
     void errors_reported_by_users_are_recognised_data()
     {
         QTest::addColumn<QByteArray>("lines");
-        const QDir folder(test::testFolder() + u"/data/logs"_s);
+        const QDir folder(test::testSourcesFolder() + u"/data/logs"_s);
         for (const QString &name : folder.entryList({u"*.log"_s}, QDir::Files)) {
             const Result<QByteArray> lines = readFile(folder.filePath(name));
             QVERIFY_OK(lines);
@@ -230,7 +230,7 @@ private slots:
     /// Logs of real members of Hazelcast; the roles of their nodes were started at once.
     void nodes_that_started_together_are_one_cluster()
     {
-        const QString folder = test::testFolder() + u"/data/logs/started-together"_s;
+        const QString folder = test::testSourcesFolder() + u"/data/logs/started-together"_s;
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         savePlan();
         QStringList logs{u"--logs"_s};

@@ -56,9 +56,9 @@ std::optional<SourceText> takeFile(FuzzedDataProvider &input, DocumentKind kind)
     return *source;
 }
 
-Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
+Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
-    const test::CheckedEdit checked = test::checkedEdit(kind, source, op);
+    const test::EditVerification checked = test::applyAndVerifyEdit(kind, source, op);
     if (checked.violatedInvariant.isEmpty())
         return checked.edited;
     const QString after = checked.edited ? checked.edited->text().toString() : QString();

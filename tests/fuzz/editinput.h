@@ -28,6 +28,7 @@ std::optional<SourceText> takeFile(FuzzedDataProvider &input, DocumentKind kind)
 
 /// Makes the edit and holds it against the laws of every edit. The error is that of an edit which
 /// is refused.
-Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
+Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source,
+                                      const EditOp &op);
 
 } // namespace das::fuzz

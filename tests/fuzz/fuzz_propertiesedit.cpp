@@ -20,7 +20,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QList<Property> entries = propertiesOf(*source);
     if (place < entries.size())
         op.location = entries[place].key;
-    // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
-    std::ignore = fuzz::checkedEdit(DocumentKind::Properties, *source, op);
+    // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
+    std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Properties, *source, op);
     return 0;
 }

@@ -40,7 +40,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QStringList names = namesIn(*source, op.verb);
     if (place < names.size())
         op.location = names[place];
-    const Result<SourceText> edited = fuzz::checkedEdit(DocumentKind::Shell, *source, op);
+    const Result<SourceText> edited = fuzz::applyAndVerifyEdit(DocumentKind::Shell, *source, op);
     static const QRegularExpression quote(u"[\"'`$\\\\]"_s);
     fuzz::require(edited || !edited.error().message.contains("leave open"_L1) ||
                       source->text().toString().contains(quote),

@@ -40,7 +40,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     fuzz::require(index.has_value(), u"a file that decodes has an index"_s);
     const int id = int(element % index->elements().size());
     op.location = placeAt(*index, id, which, name).text();
-    // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
-    std::ignore = fuzz::checkedEdit(DocumentKind::Xml, *source, op);
+    // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
+    std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);
     return 0;
 }

@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
             op.insertAfter = test::xmlPathToElement(*index, children[sibling]).text();
     }
     op.location = place.text();
-    // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
-    std::ignore = fuzz::checkedEdit(DocumentKind::Xml, *source, op);
+    // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
+    std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);
     return 0;
 }

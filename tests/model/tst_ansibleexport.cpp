@@ -72,7 +72,7 @@ class TestAnsibleExport : public QObject {
     Result<WrittenExport> write(const Progress &progress = {}) const
     {
         return writeAnsible(
-            {m_plan, {}, test::sourceFolder() + u"/resources/samplepack"_s, &profile()}, out(),
+            {m_plan, {}, test::projectRootFolder() + u"/resources/samplepack"_s, &profile()}, out(),
             progress);
     }
 

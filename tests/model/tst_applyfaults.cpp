@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::BundleScriptFixture;
+using test::FolderSnapshot;
 using test::ScriptRun;
-using test::Tree;
 
 namespace {
 
@@ -203,18 +203,18 @@ private:
         makeTools();
     }
 
-    static Tree tree(const QString &home)
+    static FolderSnapshot tree(const QString &home)
     {
         return test::withoutModificationTimes(test::snapshotTree(home));
     }
-    bool isAs(const Tree &expected) const
+    bool isAs(const FolderSnapshot &expected) const
     {
         return test::firstDifference(tree(m->home), expected).isEmpty();
     }
     void forgetBackups() const { QDir(m->home + u"/das-setup-backup"_s).removeRecursively(); }
 
     /// A run that succeeded left `done`; another one said so and left `before`.
-    void check(const ScriptRun &run, const Tree &done, const Tree &before) const
+    void check(const ScriptRun &run, const FolderSnapshot &done, const FolderSnapshot &before) const
     {
         const bool isDone = run.exitCode == 0;
         const bool saysSo = run.output.contains(u"nothing was changed"_s) ||
@@ -225,7 +225,7 @@ private:
     }
 
     /// What a machine finds that starts from a copy of the disk.
-    void checkCopy(const QString &copy, const Tree &expected) const
+    void checkCopy(const QString &copy, const FolderSnapshot &expected) const
     {
         const Image disk(m_folder.filePath(u"found"_s), copy);
         QVERIFY(disk.isMounted());
@@ -277,8 +277,8 @@ private:
 
     QTemporaryDir m_folder;
     std::unique_ptr<BundleScriptFixture> m;
-    Tree m_old;
-    Tree m_new;
+    FolderSnapshot m_old;
+    FolderSnapshot m_new;
 };
 
 } // namespace das

@@ -8,8 +8,8 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::BundleScriptFixture;
+using test::FolderSnapshot;
 using test::ScriptRun;
-using test::Tree;
 
 namespace {
 
@@ -47,12 +47,12 @@ private slots:
     void second_bundle_applies_over_the_first_and_each_can_be_rolled_back()
     {
         QCOMPARE(apply().exitCode, 0);
-        const Tree first = tree();
+        const FolderSnapshot first = tree();
         changePlan();
         const ScriptRun second = apply();
         QVERIFY2(second.exitCode == 0, qPrintable(second.output));
         // The launcher, which the second bundle does not speak of, is stock again; the jar stays.
-        Tree expected = first;
+        FolderSnapshot expected = first;
         expected[m->config].content = "changed again\n";
         expected[m->launcher] = m_stock[m->launcher];
         QCOMPARE(test::firstDifference(tree(), expected), QString());
@@ -71,7 +71,7 @@ private slots:
             changePlan();
             const QByteArray written = readFile(m->home + u'/' + path).value();
             BundleScriptFixture::createFile(m->home + u'/' + path, "by hand");
-            const Tree before = tree();
+            const FolderSnapshot before = tree();
             const ScriptRun refused = apply();
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.output.contains(path + u" is neither"_s), qPrintable(refused.output));
@@ -83,7 +83,7 @@ private slots:
     void damaged_backup_copy_is_not_restored()
     {
         QCOMPARE(apply().exitCode, 0);
-        const Tree before = tree();
+        const FolderSnapshot before = tree();
         BundleScriptFixture::createFile(newestWrite() + u"/files/"_s + m->launcher, {});
         const ScriptRun refused = rollback();
         QCOMPARE(refused.exitCode, 3);
@@ -100,7 +100,7 @@ private slots:
         const QString lock = m->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
         BundleScriptFixture::createFile(lock + QString::number(::getpid()) + host, {});
-        m->setOwner(BundleScriptFixture::kOwnerUid);
+        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         for (const QString &script : {u"apply.sh"_s, u"rollback.sh"_s}) {
             const ScriptRun refused = run(script);
             QCOMPARE(refused.exitCode, 2);
@@ -116,7 +116,7 @@ private slots:
         QVERIFY(gone.waitForFinished());
         QVERIFY(QDir(lock).removeRecursively());
         BundleScriptFixture::createFile(lock + QString::number(process) + host, {});
-        m->setOwner(BundleScriptFixture::kOwnerUid);
+        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(!QFileInfo::exists(lock));
     }
@@ -138,13 +138,15 @@ private slots:
     void owner_can_roll_back_what_root_applied()
     {
         QCOMPARE(apply().exitCode, 0);
-        const ScriptRun back = run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kOwnerUid));
+        const ScriptRun back =
+            run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         QCOMPARE(test::firstDifference(tree(), m_stock), QString());
         // As earlier versions left it.
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m->home + u"/das-setup-backup"_s), 0, 0), 0);
-        const ScriptRun refused = run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kOwnerUid));
+        const ScriptRun refused =
+            run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(u"cannot be read"_s) ||
                      refused.output.contains(u"Check disk space"_s),
@@ -166,7 +168,7 @@ private slots:
     void unzipped_file_with_a_password_is_made_private()
     {
         m->changes.files.first().mode = 0600;
-        m->unpack();
+        m->regenerateBundle();
         BundleScriptFixture::createFile(m->home + u'/' + m->config, "changed\n", 0644);
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(tree()[m->config].mode & 0777U, 0600U);
@@ -181,7 +183,7 @@ private slots:
         QVERIFY(QDir().rename(made, m->home + u"/das-setup-backup/20261122T101500Z-1"_s));
         const ScriptRun back = rollback();
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
-        Tree expected = m_stock;
+        FolderSnapshot expected = m_stock;
         keepFolders(expected); // which it did not note
         QCOMPARE(test::firstDifference(tree(), expected), QString());
     }
@@ -195,16 +197,19 @@ private:
     }
     ScriptRun apply() const { return run(u"apply.sh"_s); }
     ScriptRun rollback() const { return run(u"rollback.sh"_s); }
-    Tree tree() const { return test::withoutModificationTimes(test::snapshotTree(m->home)); }
+    FolderSnapshot tree() const
+    {
+        return test::withoutModificationTimes(test::snapshotTree(m->home));
+    }
 
     void changePlan() const
     {
         m->changes.files = {{m->config, "stock\n", "changed again\n", 0644, false, false, {}}};
-        m->unpack();
+        m->regenerateBundle();
     }
 
     /// The folders that were made for the jar stay.
-    void keepFolders(Tree &expected) const
+    void keepFolders(FolderSnapshot &expected) const
     {
         for (const QString &folder : {u"repository/components"_s, u"repository/components/lib"_s})
             expected.insert(folder, tree()[folder]);
@@ -217,7 +222,7 @@ private:
     }
 
     std::unique_ptr<BundleScriptFixture> m;
-    Tree m_stock;
+    FolderSnapshot m_stock;
 };
 
 } // namespace das

@@ -16,8 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
+using test::FolderSnapshot;
 using test::InjectedFault;
-using test::Tree;
 
 namespace {
 
@@ -99,7 +99,7 @@ bool isKilled(InjectedFault fault, int point, const std::function<void()> &work)
 {
     const pid_t child = ::fork();
     if (child == 0) {
-        test::setFaultPoint(fault, point);
+        test::injectFaultAtCall(fault, point);
         work();
         ::_exit(0);
     }
@@ -127,7 +127,7 @@ private slots:
 
     void cleanup()
     {
-        test::setFaultPoint(InjectedFault::None, 0);
+        test::injectFaultAtCall(InjectedFault::None, 0);
         m_oldHomes.clear();
     }
 
@@ -185,7 +185,7 @@ private slots:
 
     void files_are_synced_before_they_are_renamed()
     {
-        test::setFaultPoint(InjectedFault::None, 0);
+        test::injectFaultAtCall(InjectedFault::None, 0);
         QVERIFY_OK(applyToHomes(changes(), {}));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
         QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
@@ -203,10 +203,10 @@ private slots:
         QFETCH(const int, fault);
         int failures = 0;
         for (int point = 1;; point += kStep) {
-            test::setFaultPoint(InjectedFault(fault), point);
+            test::injectFaultAtCall(InjectedFault(fault), point);
             const Result<QList<AppliedHome>> applied = applyToHomes(changes(), {});
             const bool isReached = test::fileSystemCallCount() >= point;
-            test::setFaultPoint(InjectedFault::None, 0);
+            test::injectFaultAtCall(InjectedFault::None, 0);
             if (!isReached)
                 break;
             if (applied) {
@@ -246,7 +246,7 @@ private:
     bool isNew()
     {
         for (const HomeChanges &home : changes()) {
-            Tree expected = test::withoutModificationTimes(m_oldHomes.value(home.home));
+            FolderSnapshot expected = test::withoutModificationTimes(m_oldHomes.value(home.home));
             expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressed);
             const QString carbon =
                 home.home.endsWith(homeName(1)) ? u"common/carbon.xml"_s : u"conf/carbon.xml"_s;
@@ -266,7 +266,7 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    QMap<QString, Tree> m_oldHomes;
+    QMap<QString, FolderSnapshot> m_oldHomes;
     QString m_difference;
 };
 

@@ -66,7 +66,7 @@ private slots:
             return qsizetype(storage.bytesAvailable());
         };
         write(path(u"mounted/filler"_s), QByteArray(free() - room * 1024, 'x'));
-        const test::Tree before = snapshot();
+        const test::FolderSnapshot before = snapshot();
         const Result<QList<AppliedHome>> applied = applyToHomes(changes(u"mounted/home"_s), {});
         QVERIFY_ERROR(applied, u"No space left"_s);
         QVERIFY2(applied.error().text().contains(path(u"mounted/home"_s)),
@@ -82,7 +82,7 @@ private slots:
         makeHomes(u"mounted/home"_s);
         const QByteArray mounted = path(u"mounted"_s).toLocal8Bit();
         QCOMPARE(::mount("none", mounted.constData(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr), 0);
-        const test::Tree before = snapshot();
+        const test::FolderSnapshot before = snapshot();
         QVERIFY_ERROR(applyToHomes(changes(u"mounted/home"_s), {}), u"Read-only file system"_s);
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
     }
@@ -91,7 +91,7 @@ private slots:
     {
         mountMemory("size=1m");
         makeHomes(u"mounted/home"_s);
-        const test::Tree before = snapshot();
+        const test::FolderSnapshot before = snapshot();
         const QList<HomeChanges> homes = changes(u"mounted/home"_s);
         QVERIFY_OK(applyToHomes(homes, {}));
         for (const HomeChanges &home : homes) {
@@ -112,7 +112,7 @@ private slots:
         const QByteArray inside = path(u"other/conf"_s).toLocal8Bit();
         QCOMPARE(::mount("none", inside.constData(), "tmpfs", 0, "size=1m"), 0);
         write(path(u"other/conf/carbon.xml"_s), stock());
-        const test::Tree before = snapshot();
+        const test::FolderSnapshot before = snapshot();
         QVERIFY_OK(applyToHomes(changes(u"other"_s), {}));
         QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFiles::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
@@ -122,7 +122,7 @@ private slots:
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
     static QByteArray stock() { return QByteArray(60'000, 's'); }
-    test::Tree snapshot() const { return test::snapshotTree(m_folder->path()); }
+    test::FolderSnapshot snapshot() const { return test::snapshotTree(m_folder->path()); }
 
     void mountMemory(const char *options) const
     {

@@ -84,7 +84,7 @@ class TestApplyScript : public QObject {
         other.roles = Role::Analyzer;
         other.ip = u"192.0.2.%1"_s.arg(m->plan.nodes.size());
         other.home = home;
-        m->unpack();
+        m->regenerateBundle();
     }
 
     static void shells()
@@ -104,11 +104,11 @@ private slots:
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0640U);
-        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kOwnerUid);
+        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
         QCOMPARE(bytesOf(m->home + u'/' + m->jar), QByteArray("j\0r", 3));
         QCOMPARE(modeOf(m->home + u'/' + m->jar), 0644U);
-        QCOMPARE(ownerOf(m->home + u'/' + m->jar), BundleScriptFixture::kOwnerUid);
+        QCOMPARE(ownerOf(m->home + u'/' + m->jar), BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(modeOf(m->home + u"/das-setup-backup"_s), 0700U);
         QVERIFY(snapshot(m->home).filter(u"das-setup-new"_s).isEmpty());
     }
@@ -130,7 +130,7 @@ private slots:
         const auto applied = [this](const QByteArray &before, const QByteArray &after) {
             m->changes.files.first().before = before;
             m->changes.files.first().after = after;
-            m->unpack();
+            m->regenerateBundle();
             return apply().exitCode;
         };
         QCOMPARE(apply().exitCode, 0);
@@ -176,7 +176,7 @@ private slots:
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         QCOMPARE(withoutBackups(), before);
         QVERIFY(!QFileInfo::exists(m->home + u'/' + m->jar));
-        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kOwnerUid);
+        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kInstallationOwnerUid);
         const ScriptRun again = rollback();
         QCOMPARE(again.exitCode, 0);
         QVERIFY2(again.output.contains(u"no backup to restore"_s), qPrintable(again.output));
@@ -189,7 +189,7 @@ private slots:
     {
         QFETCH(QStringList, shell);
         m->changes.files.append({u"lib/driver.jar"_s, {}, "jar", 0644, true, true, {}});
-        m->unpack();
+        m->regenerateBundle();
         const QStringList inTime{u"timeout"_s, u"-s"_s, u"KILL"_s, u"30"_s};
         const ScriptRun applied = m->run(inTime + shell, u"apply.sh"_s);
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
@@ -202,7 +202,7 @@ private slots:
     void file_with_a_password_is_made_private()
     {
         m->changes.files.first().mode = 0600;
-        m->unpack();
+        m->regenerateBundle();
         QVERIFY(QFile::setPermissions(m->home + u'/' + m->config, kPublicFileMode));
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0600U);
@@ -243,7 +243,7 @@ private slots:
         const QString file =
             isHome ? m->home + path.mid(4) : m->bundle + path.mid(QStringView(u"bundle").size());
         BundleScriptFixture::createFile(file, bytes);
-        m->setOwner(BundleScriptFixture::kOwnerUid);
+        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         const QStringList before = snapshot(m->home);
         const ScriptRun refused = apply();
         QCOMPARE(refused.exitCode, 2);
@@ -315,7 +315,7 @@ private slots:
     {
         const QString link = m->folder.filePath(u"das's link"_s);
         m->plan.spark.symbolicLink = link;
-        m->unpack();
+        m->regenerateBundle();
         const ScriptRun applied = apply();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
@@ -334,10 +334,12 @@ private slots:
     void undo_recreates_a_link_that_the_backup_removed()
     {
         QCOMPARE(apply().exitCode, 0); // Without an older deployment, undo removes the link.
-        QCOMPARE(::chown(qPrintable(m->folder.path()), BundleScriptFixture::kOwnerUid, 0), 0);
+        QCOMPARE(
+            ::chown(qPrintable(m->folder.path()), BundleScriptFixture::kInstallationOwnerUid, 0),
+            0);
         const QString link = m->folder.filePath(u"link"_s);
         m->plan.spark.symbolicLink = link;
-        m->unpack();
+        m->regenerateBundle();
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(recordLinkAsRemoved(m->home, link));
         QCOMPARE(rollback().exitCode, 0);
@@ -352,11 +354,13 @@ private slots:
     void rollback_does_not_write_into_a_foreign_symbolic_link_data() { shells(); }
     void rollback_does_not_write_into_a_foreign_symbolic_link()
     {
-        QCOMPARE(::chown(qPrintable(m->folder.path()), BundleScriptFixture::kOwnerUid, 0), 0);
+        QCOMPARE(
+            ::chown(qPrintable(m->folder.path()), BundleScriptFixture::kInstallationOwnerUid, 0),
+            0);
         const QString link = m->folder.filePath(u"link"_s);
         const QString others = m->folder.filePath(u"others"_s);
         m->plan.spark.symbolicLink = link;
-        m->unpack();
+        m->regenerateBundle();
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(recordLinkAsRemoved(m->home, link));
         QVERIFY(QDir().mkpath(others) && QFile::link(others, link));
@@ -371,8 +375,8 @@ private slots:
     {
         const QString link = m->folder.filePath(u"link"_s); // in a folder of root
         m->plan.spark.symbolicLink = link;
-        m->unpack();
-        const QString owner = QString::number(BundleScriptFixture::kOwnerUid);
+        m->regenerateBundle();
+        const QString owner = QString::number(BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, owner, m->bundle}), 0);
         const QStringList before = snapshot(m->home);
         const ScriptRun refused =
@@ -391,7 +395,7 @@ private slots:
         QTest::addColumn<unsigned>("creator");
         QTest::newRow("dash, by root") << QStringList{u"/bin/dash"_s} << 0U;
         QTest::newRow("dash, by the owner")
-            << QStringList{u"/bin/dash"_s} << BundleScriptFixture::kOwnerUid;
+            << QStringList{u"/bin/dash"_s} << BundleScriptFixture::kInstallationOwnerUid;
         QTest::newRow("busybox sh, by root") << QStringList{u"busybox"_s, u"sh"_s} << 0U;
     }
     void folders_of_other_analyzers_are_linked_and_removed()
@@ -421,7 +425,7 @@ private slots:
         QCOMPARE(run(u"apply.sh"_s, {u"--check"_s}).exitCode, 0);
 
         m->plan.nodes.clear(); // The backup lists the links, whatever the plan contains by now.
-        m->unpack();
+        m->regenerateBundle();
         const ScriptRun restored = rollback();
         QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
         QCOMPARE(snapshot(place), before);
@@ -433,7 +437,7 @@ private slots:
     {
         const QString place = m->folder.filePath(u"place"_s);
         QVERIFY(QDir().mkpath(place));
-        QCOMPARE(::chown(qPrintable(place), BundleScriptFixture::kOwnerUid, 0), 0);
+        QCOMPARE(::chown(qPrintable(place), BundleScriptFixture::kInstallationOwnerUid, 0), 0);
         m->plan.spark.symbolicLink = place + u"/link"_s;
         addAnalyzer(place + u"/analyzer2/das"_s);
         QCOMPARE(apply().exitCode, 0);

@@ -8,7 +8,7 @@
 
 namespace das {
 
-using test::Homes;
+using test::InMemoryHomes;
 
 namespace {
 
@@ -17,9 +17,9 @@ const QString kMetrics = u"repository/conf/datasources/metrics-datasources.xml"_
 const QString kUsers = u"repository/conf/user-mgt.xml"_s;
 const QString kServer = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
 
-Homes pair()
+InMemoryHomes pair()
 {
-    return Homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+    return InMemoryHomes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
 }
 
 } // namespace
@@ -31,7 +31,8 @@ class TestChangingHomes : public QObject {
 private slots:
     void presenter_node_stays_in_ha_mode()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
         const QString file = u"repository/conf/event-processor.xml"_s;
         const qsizetype node = homes.plan.nodes.size() - 1;
         homes.edit(
@@ -44,7 +45,7 @@ private slots:
 
     void port_offset_in_the_launcher_is_read_and_changed_there()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         const QString launcher = homes.opened.profile->launcher;
         homes.replaceOnAllNodes(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
@@ -56,7 +57,7 @@ private slots:
 
     void port_offset_from_a_shell_variable_is_kept()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms"_s,
                                 u"-DportOffset=$OFFSET -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
@@ -65,7 +66,7 @@ private slots:
 
     void heap_size_is_refused_if_the_minimum_heap_is_not_a_number()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
         homes.plan.nodes[0].heapSize = u"2g"_s;
         QVERIFY_ERROR(homes.changes(0), u"-Xms is not a number"_s);
@@ -73,7 +74,7 @@ private slots:
 
     void datasource_left_on_the_old_server_is_reported()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(
             kMaster, u"</datasources>"_s,
             u"<datasource><name>REPORTS</name><definition><configuration><url>%1</url>"
@@ -87,7 +88,7 @@ private slots:
 
     void encrypted_vault_gets_a_note_instead_of_a_plain_password()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
                                       "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
         homes.plan.cluster.secureVault = true;
@@ -101,7 +102,7 @@ private slots:
 
     void user_store_left_on_the_old_server_is_reported()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(kUsers, u"</Realm>"_s,
                                 u"<Property name='url'>%1</Property></Realm>"_s.arg(kServer));
         QCOMPARE(homes.changes(0).value().notes, QStringList());
@@ -111,7 +112,7 @@ private slots:
 
     void leftover_old_address_is_reported()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         const QString launcher = homes.opened.profile->launcher;
         const QString old = std::exchange(homes.plan.nodes[0].ip, u"192.0.2.60"_s);
         QCOMPARE(homes.changes(0).value().notes, QStringList());
@@ -121,7 +122,7 @@ private slots:
 
     void password_in_a_url_is_not_lost()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
         QCOMPARE(homes.changes(0, {}).value().files.size(), 0);
         homes.plan.databases.metrics.name = u"other"_s;
@@ -130,7 +131,7 @@ private slots:
 
     void password_from_a_system_property_is_kept()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(kMetrics, u"db-secret"_s, u"${db.password}"_s);
         const Result<NodeChanges> changes = homes.changes(0);
         QVERIFY_OK(changes);
@@ -140,7 +141,7 @@ private slots:
 
     void shared_datasource_cannot_get_two_databases()
     {
-        Homes homes = pair();
+        InMemoryHomes homes = pair();
         homes.replaceOnAllNodes(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
         QVERIFY_ERROR(homes.changes(0), u"share the datasource WSO2_DAS_REG"_s);
         homes.plan.databases.users.name = homes.plan.databases.registry.name;

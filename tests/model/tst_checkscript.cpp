@@ -23,7 +23,7 @@ class TestCheckScript : public QObject {
                     const QStringList &options = {}) const
     {
         QFETCH(const QStringList, shell);
-        m->unpack();
+        m->regenerateBundle();
         const QString java = m->folder.filePath(u"jdk"_s);
         BundleScriptFixture::createFile(
             java + u"/bin/java"_s,
@@ -33,7 +33,7 @@ class TestCheckScript : public QObject {
     }
 
     /// A port of this machine on which nobody listens.
-    static int freePort()
+    static int findFreePort()
     {
         QTcpServer server;
         return server.listen(QHostAddress::LocalHost) ? server.serverPort() : 0;
@@ -52,7 +52,7 @@ private slots:
         m = std::make_unique<BundleScriptFixture>();
         QVERIFY(m_service.isListening() || m_service.listen(QHostAddress::LocalHost));
         m->node.ip = u"127.0.0.1"_s;
-        m->node.port = freePort();
+        m->node.port = findFreePort();
         m->plan.connection().host = u"127.0.0.1"_s;
         m->plan.connection().port = m_service.serverPort();
         m->plan.hosts = {{u"localhost"_s, u"127.0.0.1"_s}};
@@ -60,7 +60,7 @@ private slots:
         other.id = u"other"_s;
         other.roles = Role::Receiver;
         other.ip = u"127.0.0.1"_s;
-        other.port = freePort();
+        other.port = findFreePort();
         m->plan.nodes = {m->node, other};
     }
 
@@ -81,7 +81,7 @@ private slots:
     void database_server_from_a_url_is_checked_data() { shells(); }
     void database_server_from_a_url_is_checked()
     {
-        const int port = freePort();
+        const int port = findFreePort();
         m->plan.databases.metrics.url = u"jdbc:postgresql://127.0.0.1:%1/metrics"_s.arg(port);
         const ScriptRun run = check();
         QVERIFY2(run.output.contains(u"failed   127.0.0.1:%1 refuses (PostgreSQL)"_s.arg(port)),
@@ -92,7 +92,7 @@ private slots:
     void each_missing_requirement_is_reported()
     {
         m->plan.hosts = {{u"localhost"_s, u"192.0.2.7"_s}};
-        m->plan.connection().port = freePort();
+        m->plan.connection().port = findFreePort();
         m->node.ip = u"192.0.2.1"_s;
         m->node.port = m_service.serverPort();
         const ScriptRun run = check("17.0.9");
@@ -238,12 +238,12 @@ private slots:
     {
         QFETCH(const QStringList, shell);
         m->plan.nodes[1].port = m_service.serverPort();
-        m->unpack();
+        m->regenerateBundle();
         BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s,
                                         "[ -e wso2carbon.pid ] || echo \"started with $*\"\n");
         const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
         BundleScriptFixture::createFile(m->home + u"/wso2carbon.pid"_s, own + '\n');
-        m->setOwner(0);
+        m->chownInstallationFolder(0);
         const ScriptRun start = m->run(shell, u"start.sh"_s);
         QVERIFY2(start.exitCode == 0, qPrintable(start.output));
         QVERIFY2(start.output.startsWith("started with "_L1), qPrintable(start.output));
@@ -262,9 +262,9 @@ private slots:
         QVERIFY(first.listen(QHostAddress::LocalHost));
         m->plan.nodes[1].port = first.serverPort();
         first.close();
-        m->unpack();
+        m->regenerateBundle();
         BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s, "echo started\n");
-        m->setOwner(0);
+        m->chownInstallationFolder(0);
         QProcess start;
         start.start(u"sh"_s, {m->bundle + u"/das-setup/start.sh"_s, m->home});
         QVERIFY(start.waitForReadyRead());

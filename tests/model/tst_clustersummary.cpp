@@ -51,7 +51,7 @@ private slots:
     {
         test::LogCluster cluster(m_plan);
         cluster.startAll();
-        cluster.split({u"analyzer1"_s, u"indexer1"_s});
+        cluster.partitionNetwork({u"analyzer1"_s, u"indexer1"_s});
         const ClusterSummary summary = summaryOf(judge(cluster));
         QVERIFY(summary.isSplit);
         QCOMPARE(summary.clusters.size(), 2);

@@ -145,7 +145,7 @@ private slots:
         LogCluster cluster(plan);
         cluster.start(first);
         cluster.start(second);
-        cluster.replace(first, "Member joined", "Nobody joined");
+        cluster.replaceInLog(first, "Member joined", "Nobody joined");
         cluster.add(first, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s, u"Sent "_s + request);
         QCOMPARE(verdictOf(verdictsOf(plan, cluster), second).missing, QStringList{first});
         cluster.add(second, u"INFO"_s, u"a.SynchronizeRepositoryRequest"_s,
@@ -159,8 +159,8 @@ private slots:
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
         cluster.startAll();
-        cluster.replace(u"analyzer1"_s, "Member joined [id-analyzer2", "x");
-        cluster.replace(u"indexer1"_s, "Member joined [id-indexer2", "x");
+        cluster.replaceInLog(u"analyzer1"_s, "Member joined [id-analyzer2", "x");
+        cluster.replaceInLog(u"indexer1"_s, "Member joined [id-indexer2", "x");
         QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
 
         LogCluster withoutThird = cluster;
@@ -168,7 +168,7 @@ private slots:
         const QStringList left = verdictOf(verdictsOf(plan, withoutThird), u"analyzer1"_s).missing;
         QCOMPARE(left, QStringList{u"receiver1"_s}); // receiver2 took both in, too
 
-        cluster.split({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
+        cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
         const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
         QCOMPARE(verdictOf(verdicts, u"analyzer2"_s).members,
                  (QStringList{u"indexer2"_s, u"dashboard"_s}));
@@ -198,8 +198,8 @@ private slots:
         LogCluster cluster(sevenNodes());
         cluster.startAll();
         const QByteArray ip = sevenNodes().node(u"indexer1"_s)->ip.toUtf8();
-        cluster.replace(u"indexer1"_s, "Host:" + ip + ", Remote Host:null, Port: 4000",
-                        "Host:127.0.0.1, Remote Host:null, Port: 0");
+        cluster.replaceInLog(u"indexer1"_s, "Host:" + ip + ", Remote Host:null, Port: 4000",
+                             "Host:127.0.0.1, Remote Host:null, Port: 0");
         cluster.add(u"indexer1"_s, u"WARN"_s, kHazelcast,
                     u"localMemberHost is configured to use the loopback address. Hazelcast "
                     "Clustering needs ip addresses for localMemberHost"_s);
@@ -214,7 +214,7 @@ private slots:
         cluster.startAll();
         const QByteArray address = "/" + plan.nodes[6].ip.toUtf8() + ":";
         for (int i = 0; i < 6; ++i)
-            cluster.replace(plan.nodes[i].id, address, "das-dashboard" + address);
+            cluster.replaceInLog(plan.nodes[i].id, address, "das-dashboard" + address);
         QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
     }
 
@@ -279,7 +279,7 @@ private slots:
     {
         LogCluster cluster(sevenNodes());
         cluster.startAll();
-        cluster.replace(u"indexer1"_s, "Cluster domain: wso2", "Cluster domain: other");
+        cluster.replaceInLog(u"indexer1"_s, "Cluster domain: wso2", "Cluster domain: other");
         const NodeVerdict verdict = verdictOf(verdictsOf(sevenNodes(), cluster), u"indexer1"_s);
         QCOMPARE(verdict.issues.size(), 1);
         QCOMPARE(verdict.issues[0].place.file, u"indexer1.log"_s);
@@ -328,8 +328,8 @@ private slots:
         LogCluster cluster(plan);
         cluster.startAll();
         for (const NodePlan &node : plan.nodes) {
-            cluster.replace(node.id, "Starting WSO2 Carbon...", "Stopping");
-            cluster.replace(node.id, "WSO2 Carbon started", "x");
+            cluster.replaceInLog(node.id, "Starting WSO2 Carbon...", "Stopping");
+            cluster.replaceInLog(node.id, "WSO2 Carbon started", "x");
         }
         for (const QString &issue : issuesOf(verdictsOf(plan, cluster)))
             QVERIFY2(issue.endsWith(" log.cut"_L1), qPrintable(issue));
@@ -344,25 +344,25 @@ private:
     static void addLogRows()
     {
         row("empty log", {u"indexer1 log.empty"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, cluster.log(u"indexer1"_s), "not a log\n");
+            cluster.replaceInLog(u"indexer1"_s, cluster.log(u"indexer1"_s), "not a log\n");
         });
         row("no log at all", {u"indexer1 log.missing"_s},
             [](LogCluster &cluster) { cluster.removeLog(u"indexer1"_s); });
         row("no log of the first", {u"receiver1 log.missing"_s, u"receiver2 member.unproved"_s},
             [](LogCluster &cluster) { cluster.removeLog(u"receiver1"_s); });
         row("begins after the start", {u"indexer1 log.cut"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Starting WSO2 Carbon", "x");
+            cluster.replaceInLog(u"indexer1"_s, "Starting WSO2 Carbon", "x");
         });
         row("not started", {u"indexer1 start.unfinished"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
+            cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
         });
         row("waits for task servers", {u"analyzer1 start.unfinished"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
+            cluster.replaceInLog(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.ClusterGroupCommunicator"_s,
                         u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s);
         });
         row("waits for a service", {u"analyzer1 start.unfinished"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
+            cluster.replaceInLog(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
             cluster.add(u"analyzer1"_s, u"WARN"_s, u"a.StartupFinalizerServiceComponent"_s,
                         u"Waiting for required OSGi services: a.B,"_s);
         });
@@ -380,25 +380,26 @@ private:
     static void addClusterRows()
     {
         row("clustering off", {u"indexer1 cluster.off"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Clustering has been enabled",
-                            "Clustering has been disabled");
+            cluster.replaceInLog(u"indexer1"_s, "Clustering has been enabled",
+                                 "Clustering has been disabled");
         });
         row("hazelcast.xml", {u"indexer1 cluster.configuration"_s}, [](LogCluster &cluster) {
             cluster.add(u"indexer1"_s, u"INFO"_s, kHazelcast,
                         u"Loading hazelcast configuration from default path: /a/hazelcast.xml"_s);
         });
         row("multicast", {u"indexer1 cluster.not-wka"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Using wka", "Using multicast");
+            cluster.replaceInLog(u"indexer1"_s, "Using wka", "Using multicast");
         });
         row("domain", {u"indexer1 cluster.domain"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Cluster domain: ", "Cluster domain: x");
+            cluster.replaceInLog(u"indexer1"_s, "Cluster domain: ", "Cluster domain: x");
         });
         row("wrong port", {u"indexer1 cluster.port"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Remote Host:null, Port: 4",
-                            "Remote Host:null, Port: 5");
+            cluster.replaceInLog(u"indexer1"_s, "Remote Host:null, Port: 4",
+                                 "Remote Host:null, Port: 5");
         });
-        row("wrong host", {u"indexer1 cluster.host"_s},
-            [](LogCluster &cluster) { cluster.replace(u"indexer1"_s, "- Host:", "- Host:1"); });
+        row("wrong host", {u"indexer1 cluster.host"_s}, [](LogCluster &cluster) {
+            cluster.replaceInLog(u"indexer1"_s, "- Host:", "- Host:1");
+        });
         row("started apart",
             {u"dashboard cluster.two-coordinators"_s, u"receiver1 cluster.two-coordinators"_s,
              u"dashboard cluster.two-leaders"_s, u"receiver1 cluster.two-leaders"_s,
@@ -412,7 +413,7 @@ private:
             {u"receiver2 cluster.two-coordinators"_s, u"receiver2 member.left"_s,
              u"dashboard member.left"_s},
             [](LogCluster &cluster) {
-                cluster.split({u"receiver2"_s, u"indexer1"_s});
+                cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s});
             });
         row("died", {u"indexer1 member.left"_s, u"dashboard member.left"_s},
             [](LogCluster &cluster) { cluster.kill(u"indexer1"_s); });
@@ -428,12 +429,12 @@ private:
                         u"Starting SPARK in the LOCAL mode..."_s);
         });
         row("no Spark", {u"analyzer2 spark.missing"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"analyzer2"_s, "Started SPARK MASTER", "x");
-            cluster.replace(u"analyzer2"_s, "Started Spark CLIENT", "x");
+            cluster.replaceInLog(u"analyzer2"_s, "Started SPARK MASTER", "x");
+            cluster.replaceInLog(u"analyzer2"_s, "Started Spark CLIENT", "x");
         });
         row("masters, but no client", {u"analyzer1 spark.unusable"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"analyzer1"_s, "Started Spark CLIENT", "x");
-            cluster.replace(u"analyzer2"_s, "Started Spark CLIENT", "x");
+            cluster.replaceInLog(u"analyzer1"_s, "Started Spark CLIENT", "x");
+            cluster.replaceInLog(u"analyzer2"_s, "Started Spark CLIENT", "x");
         });
         row("Spark at docker0", {u"analyzer1 spark.address"_s}, [](LogCluster &cluster) {
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
@@ -444,12 +445,12 @@ private:
                         u"Started SPARK MASTER in spark://a:1 with webUI port : 2"_s);
         });
         row("indexer that does not", {u"indexer1 index.role"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Current Node Indexing: Yes",
-                            "Current Node Indexing: No");
+            cluster.replaceInLog(u"indexer1"_s, "Current Node Indexing: Yes",
+                                 "Current Node Indexing: No");
         });
         row("receiver that indexes", {u"receiver1 index.role"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"receiver1"_s, "Current Node Indexing: No",
-                            "Current Node Indexing: Yes");
+            cluster.replaceInLog(u"receiver1"_s, "Current Node Indexing: No",
+                                 "Current Node Indexing: Yes");
         });
         row("single mode", {u"receiver1 ha.single"_s}, [](LogCluster &cluster) {
             cluster.add(u"receiver1"_s, u"WARN"_s, u"a.ManagementModeConfigurationLoader"_s,
@@ -457,11 +458,11 @@ private:
                         "given."_s);
         });
         row("no HA role", {u"receiver1 ha.missing"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"receiver1"_s, "Became CEP HA Active Member", "x");
+            cluster.replaceInLog(u"receiver1"_s, "Became CEP HA Active Member", "x");
         });
         row("two active", {u"receiver1 ha.two-active"_s, u"receiver2 ha.two-active"_s},
             [](LogCluster &cluster) {
-                cluster.replace(u"receiver2"_s, "HA Passive", "HA Active");
+                cluster.replaceInLog(u"receiver2"_s, "HA Passive", "HA Active");
             });
         row("events of nobody", {u"receiver1 ha.none-stores"_s}, [](LogCluster &cluster) {
             for (const QString &node : {u"receiver1"_s, u"receiver2"_s})
@@ -475,16 +476,17 @@ private:
                         u"CEP sync publisher disconnected from Member '10.0.0.1:11224'"_s);
         });
         row("stores not shown", {u"indexer1 store.not-shown"_s}, [](LogCluster &cluster) {
-            cluster.replace(u"indexer1"_s, "Current Node Data Purging", "x");
+            cluster.replaceInLog(u"indexer1"_s, "Current Node Data Purging", "x");
         });
-        row("no mount", {u"indexer1 registry.not-mounted"_s},
-            [](LogCluster &cluster) { cluster.replace(u"indexer1"_s, "Connected to mount", "x"); });
+        row("no mount", {u"indexer1 registry.not-mounted"_s}, [](LogCluster &cluster) {
+            cluster.replaceInLog(u"indexer1"_s, "Connected to mount", "x");
+        });
         row("second committer", {u"indexer1 sync.other-committer"_s}, [](LogCluster &cluster) {
             cluster.add(u"indexer1"_s, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s,
                         u"Sent [SynchronizeRepositoryRequest{messageId=y}]"_s);
         });
         row("nothing committed", {u"receiver1 sync.nothing"_s},
-            [](LogCluster &cluster) { cluster.replace(u"receiver1"_s, "Sent [Synch", "x"); });
+            [](LogCluster &cluster) { cluster.replaceInLog(u"receiver1"_s, "Sent [Synch", "x"); });
     }
 
     QSet<QString> m_seen;

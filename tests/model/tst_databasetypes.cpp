@@ -103,7 +103,7 @@ private slots:
         for (const Issue &found : validate(plan, profileById(plan.product), {}))
             QVERIFY2(found.severity != Severity::Error, qPrintable(found.message));
 
-        const test::Homes homes(plan, type);
+        const test::InMemoryHomes homes(plan, type);
         const QString master = QString::fromUtf8(
             homes.bytes(0, u"repository/conf/datasources/master-datasources.xml"_s));
         const DatabaseType &kind = *plan.connection().type;

@@ -61,7 +61,7 @@ QStringList meaningOf(const QByteArray &bytes)
 }
 
 /// Set to the present value is no edit; set to a new one keeps to the laws.
-Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, EditOp op)
+Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source, EditOp op)
 {
     const Result<QString> present = currentValue(kind, source, op);
     if (!present)
@@ -73,7 +73,7 @@ Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, Edit
     if (!same->isEmpty())
         return fail(u"the present value is set again: "_s + op.location);
     op.value = kNewValue;
-    const test::CheckedEdit checked = test::checkedEdit(kind, source, op);
+    const test::EditVerification checked = test::applyAndVerifyEdit(kind, source, op);
     if (!checked.violatedInvariant.isEmpty())
         return fail(checked.violatedInvariant + u": "_s + op.location);
     return checked.edited;
@@ -138,7 +138,8 @@ private slots:
         const qsizetype step = std::max(qsizetype(1), places.size() / kPlacesPerFile);
         for (qsizetype i = 0; i < places.size(); i += step) {
             const QString &place = places[i];
-            const Result<SourceText> edited = checkedEdit(DocumentKind::Xml, *source, setOp(place));
+            const Result<SourceText> edited =
+                applyAndVerifyEdit(DocumentKind::Xml, *source, setOp(place));
             QVERIFY_OK(edited);
             QVERIFY2(differences(meaning, meaningOf(edited->bytes())) == 1, qPrintable(place));
         }
@@ -168,7 +169,8 @@ private slots:
             if (const Result<QString> value = currentValue(DocumentKind::Properties, *source, op);
                 !value || value->isEmpty() || line.endsWith(u'\\'))
                 continue;
-            const Result<SourceText> edited = checkedEdit(DocumentKind::Properties, *source, op);
+            const Result<SourceText> edited =
+                applyAndVerifyEdit(DocumentKind::Properties, *source, op);
             if (!edited && edited.error().message.contains("several times"_L1))
                 continue;
             QVERIFY_OK(edited);

@@ -21,7 +21,7 @@ const QString kPlanFile = u"resources/guide/plan-file.md"_s;
 
 QString textOf(const QString &path)
 {
-    QFile file(test::sourceFolder() + u'/' + path);
+    QFile file(test::projectRootFolder() + u'/' + path);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
@@ -29,7 +29,7 @@ QString textOf(const QString &path)
 QStringList documents()
 {
     static const QRegularExpression notOurs(u"^(build|\\.git|tests/goldens)/"_s);
-    const QDir top(test::sourceFolder());
+    const QDir top(test::projectRootFolder());
     QStringList paths;
     QDirIterator files(top.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext())
@@ -118,7 +118,7 @@ private slots:
                 const QString file = link.section(u'#', 0, 0);
                 const QString target =
                     file.isEmpty() ? path : QDir::cleanPath(QFileInfo(path).path() + u'/' + file);
-                QVERIFY2(QFileInfo::exists(test::sourceFolder() + u'/' + target),
+                QVERIFY2(QFileInfo::exists(test::projectRootFolder() + u'/' + target),
                          qPrintable(path + u" links "_s + link));
                 QVERIFY2(!link.contains(u'#') || anchorsOf(target).contains(link.section(u'#', 1)),
                          qPrintable(path + u" links "_s + link));
@@ -132,7 +132,7 @@ private slots:
     void mentioned_files_exist()
     {
         static const QRegularExpression placeholder(u"[/_][A-Z]{2}"_s);
-        const QDir top(test::sourceFolder());
+        const QDir top(test::projectRootFolder());
         int count = 0;
         for (const QString &path :
              {u"CONTRIBUTING.md"_s, u"model/README.md"_s, u"wizard/README.md"_s,

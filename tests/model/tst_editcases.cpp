@@ -18,7 +18,7 @@ namespace {
 void rowPerCase()
 {
     QTest::addColumn<QString>("path");
-    const QDir folder(test::testFolder() + u"/data/edits"_s);
+    const QDir folder(test::testSourcesFolder() + u"/data/edits"_s);
     for (const QString &name : folder.entryList({u"*.case"_s}, QDir::Files, QDir::Name))
         QTest::newRow(qPrintable(name.chopped(5))) << folder.filePath(name);
 }
@@ -61,7 +61,8 @@ private slots:
         for (const EditOp &op : read->ops) {
             if (!source)
                 return;
-            const test::CheckedEdit checked = test::checkedEdit(read->kind, *source, op);
+            const test::EditVerification checked =
+                test::applyAndVerifyEdit(read->kind, *source, op);
             QCOMPARE(checked.violatedInvariant, QString());
             source = checked.edited;
         }

@@ -24,7 +24,7 @@ const QRegularExpression kElsewhere(u"product-f"_s + u"acts|facts-(databases|pee
 QMap<QString, QString> sources()
 {
     QMap<QString, QString> texts;
-    const QDir top(test::sourceFolder());
+    const QDir top(test::projectRootFolder());
     QStringList files = top.entryList(QDir::Files);
     for (const QString &folder : top.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         QDirIterator iterator(top.filePath(folder), QDir::Files, QDirIterator::Subdirectories);

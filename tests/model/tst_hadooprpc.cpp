@@ -16,7 +16,7 @@ QByteArray header(quint64 callId, quint64 status, const QByteArray &more = {})
 {
     const QByteArray fields =
         protobufVarintField(1, callId) + protobufVarintField(2, status) + more;
-    return varint(quint64(fields.size())) + fields;
+    return encodeVarint(quint64(fields.size())) + fields;
 }
 
 } // namespace
@@ -81,7 +81,7 @@ private slots:
                                 << u"7 error a.StandbyException no"_s;
         QTest::newRow("fatal") << header(0xffffffff, 2, protobufBytesField(4, "a.B"))
                                << u"-1 fatal a.B "_s;
-        QTest::newRow("no status") << varint(2) + protobufVarintField(1, 7) << u"refused"_s;
+        QTest::newRow("no status") << encodeVarint(2) + protobufVarintField(1, 7) << u"refused"_s;
         QTest::newRow("status unknown") << header(7, 3) << u"refused"_s;
         QTest::newRow("negative status") << header(7, quint64(-1)) << u"refused"_s;
         QTest::newRow("no body") << header(7, 0) << u"refused"_s;

@@ -14,14 +14,14 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::Homes;
+using test::InMemoryHomes;
 
 namespace {
 
 /// A pair as somebody else would have configured it: an edit of both homes.
 struct Shape {
     const char *name;
-    void (*make)(Homes &homes, const QString &conf);
+    void (*make)(InMemoryHomes &homes, const QString &conf);
     /// What `import` says about each line that `apply` would change; empty: nothing changes.
     QLatin1StringView rule = {};
 };
@@ -31,14 +31,16 @@ const QString kMetrics = u"datasources/metrics-datasources.xml"_s;
 const QString kStores = u"datasources/analytics-datasources.xml"_s;
 const QStringList kWithUrls{kMaster, kMetrics, kStores, u"registry.xml"_s};
 
-void everywhere(Homes &homes, const QString &conf, const QString &pattern, const QString &after)
+void everywhere(InMemoryHomes &homes, const QString &conf, const QString &pattern,
+                const QString &after)
 {
     for (const QString &file : kWithUrls)
         homes.replaceOnAllNodes(conf + file, pattern, after);
 }
 
 /// The datasource of that database, with another one made of it behind it.
-void addSource(Homes &homes, const QString &conf, const QString &database, const QString &name)
+void addSource(InMemoryHomes &homes, const QString &conf, const QString &database,
+               const QString &name)
 {
     const QString registry = homes.opened.profile->traits.registryDataSource;
     for (qsizetype node = 0; node < homes.edited.size(); ++node) {
@@ -54,7 +56,7 @@ void addSource(Homes &homes, const QString &conf, const QString &database, const
 }
 
 /// The metrics stay outside of it.
-void addOwnVault(Homes &homes, const QString &conf)
+void addOwnVault(InMemoryHomes &homes, const QString &conf)
 {
     if (!homes.opened.profile->traits.hasCipherTool)
         return;
@@ -68,9 +70,9 @@ void addOwnVault(Homes &homes, const QString &conf)
 const QList<Shape> &shapes()
 {
     static const QList<Shape> all{
-        {"as applied", [](Homes &, const QString &) {}},
+        {"as applied", [](InMemoryHomes &, const QString &) {}},
         {"two registry databases",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              addSource(homes, conf, u"configdb"_s, u"CONFIG_REG"_s);
              const QString registry = conf + u"registry.xml"_s;
              homes.replaceOnAllNodes(
@@ -83,36 +85,36 @@ const QList<Shape> &shapes()
                  u"\\1config"_s);
          }},
         {"configuration registry on a path of its own",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"registry.xml"_s,
                                      u"<targetPath>/_system/\\w*config<"_s,
                                      u"<targetPath>/_system/config/das<"_s);
          }},
         {"virtual mounts",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"overwrite=\"true\""_s,
                                      u"overwrite=\"virtual\""_s);
          }},
         {"accounts of their own",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              for (const QString &database : {u"userdb"_s, u"regdb"_s})
                  homes.replaceOnAllNodes(conf + kMaster, database + u"(</url>\\s*<username>)root"_s,
                                          database + u"\\1"_s + database + u"admin"_s);
          }},
         {"larger pools",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
          }},
         {"two database hosts",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"192\\.0\\.2\\.53:3306"_s, u"db1:3306,db2:3307"_s);
          }},
         {"host of a container",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"192\\.0\\.2\\.53"_s, u"mysql_db"_s);
          }},
         {"PostgreSQL",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                         u"jdbc:postgresql://pg.example:5432"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
@@ -120,24 +122,24 @@ const QList<Shape> &shapes()
                                          u"org.postgresql.Driver"_s);
          }},
         {"DB2",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"com.ibm.db2.jcc.DB2Driver"_s);
          }},
         {"H2 in server mode",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:h2:tcp:"_s);
          }},
         {"H2 shared by AUTO_SERVER",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                         u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
          }},
         {"an encrypted vault with own aliases, and not for all", addOwnVault},
         {"Oracle, an account for each purpose",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
              for (const QString &file : {kMaster, kMetrics, kStores}) {
                  homes.replaceOnAllNodes(conf + file,
@@ -150,7 +152,7 @@ const QList<Shape> &shapes()
                                      u"\\1@"_s + url);
          }},
         {"Oracle by a name of tnsnames.ora",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              for (const QString &file : {kMaster, kMetrics, kStores}) {
                  homes.replaceOnAllNodes(conf + file,
                                          u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
@@ -162,18 +164,18 @@ const QList<Shape> &shapes()
                                      u"\\1@jdbc:oracle:thin:@DASPROD"_s);
          }},
         {"an account for each node's own registry",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMaster,
                                      u"(<url>[^<]*/[a-z]+node\\d</url>\\s*<username>)root"_s,
                                      u"\\1carbon%n_rw"_s);
          }},
         {"own registry on each node's machine",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMaster, u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
                                      u"192.0.2.%n\\1"_s);
          }},
         {"SQL Server as Azure writes it",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                         u"jdbc:sqlserver://das.database.example.com:1433;database=\\1;"
                         "encrypt=true;trustStorePassword=changeit"_s);
@@ -182,7 +184,7 @@ const QList<Shape> &shapes()
                                          u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"PostgreSQL with the account in the URL",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                         u"jdbc:postgresql://pg.example:5432/\\1?user=alice"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
@@ -190,7 +192,7 @@ const QList<Shape> &shapes()
                                          u"org.postgresql.Driver"_s);
          }},
         {"schemas of one database",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                         u"jdbc:postgresql://pg.example:5432/one?currentSchema=\\1"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
@@ -198,7 +200,7 @@ const QList<Shape> &shapes()
                                          u"org.postgresql.Driver"_s);
          }},
         {"SQL Server with an instance",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                         u"jdbc:sqlserver://sql.example\\DAS;databaseName=\\1"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
@@ -206,42 +208,44 @@ const QList<Shape> &shapes()
                                          u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"hosts that the driver chooses among",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                         u"jdbc:mysql:loadbalance://db1,db2"_s);
          }},
         {"URLs without a port",
-         [](Homes &homes, const QString &conf) { everywhere(homes, conf, u"53:3306"_s, u"53"_s); }},
+         [](InMemoryHomes &homes, const QString &conf) {
+             everywhere(homes, conf, u"53:3306"_s, u"53"_s);
+         }},
         {"options on one URL",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMetrics, u"/metrics</url>"_s,
                                      u"/metrics?useSSL=false&amp;autoReconnect=true</url>"_s);
          }},
         {"metrics on another server",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMetrics, u"192\\.0\\.2\\.53:3306"_s,
                                      u"metrics.example:3310"_s);
          }},
         {"nodes named by DNS",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              for (const QString &file : {u"axis2/axis2.xml"_s, u"event-processor.xml"_s})
                  homes.replaceOnAllNodes(conf + file, u"192\\.0\\.2\\.21([78])"_s,
                                          u"das-\\1.example.com"_s);
          }},
         {"own registry and metrics in H2, as the guide leaves them",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
                                      u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
              homes.replaceOnAllNodes(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
                                      u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
          }},
         {"own registry under another name",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMaster, u"<name>WSO2_CARBON_DB<"_s,
                                      u"<name>REGISTRY_LOCAL1<"_s);
          }},
         {"other names of data sources, instances and configurations",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              const ProductTraits &traits = homes.opened.profile->traits;
              for (const QString &file : {kMaster, u"user-mgt.xml"_s})
                  homes.replaceOnAllNodes(conf + file, traits.userDataSource, u"SHARED_USERS"_s);
@@ -253,13 +257,13 @@ const QList<Shape> &shapes()
                                      u"\\1shared<"_s);
          }},
         {"membership by a scheme of a cloud",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"(?s)\\s*<members>.*?</members>"_s, {});
          }},
         {"as the makers' own containers have it",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              const QString options = u"?autoReconnect=true"_s;
              const QString ofAll = u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
              homes.replaceOnAllNodes(conf + kStores, u"(?<=3306)/\\w+<"_s, ofAll);
@@ -287,43 +291,43 @@ const QList<Shape> &shapes()
                                      u"carbon.spark.master   local"_s);
          }},
         {"external Spark master",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
                                      u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
                                      u"carbon.spark.master spark://spark.example:7077"_s);
          }},
         {"Spark on YARN",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
                                      u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
                                      u"carbon.spark.master yarn-client"_s);
          }},
         {"execution plans on Storm",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              const QString modes = conf + u"event-processor.xml"_s;
              homes.replaceOnAllNodes(modes, u"(name=\"HA\" enable=\")true"_s, u"\\1false"_s);
              homes.replaceOnAllNodes(modes, u"(name=\"Distributed\" enable=\")false"_s,
                                      u"\\1true"_s);
          }},
         {"a range of members",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"<hostName>192\\.0\\.2\\.21[78]"_s,
                                      u"<hostName>192.0.2.200-220"_s);
          }},
         {"members from the environment",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"<hostName>192\\.0\\.2\\.21([78])"_s,
                                      u"<hostName>${MEMBER_\\1}"_s);
          }},
         {"load balancer's name on both nodes",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"carbon.xml"_s, u"<HostName>[^<]*"_s,
                                      u"<HostName>das.example.com"_s);
          }},
         {"multicast, and no list of members",
-         [](Homes &homes, const QString &conf) {
+         [](InMemoryHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">multicast<"_s);
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"(?s)\\s*<members>.*?</members>"_s, {});
@@ -366,7 +370,7 @@ private slots:
         const Shape &made = shapes()[shape];
         ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
         sample.connection().urlOptions.clear(); // the shapes bring their own
-        Homes homes(sample);
+        InMemoryHomes homes(sample);
         made.make(homes, homes.opened.profile->configuration + u'/');
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -397,14 +401,14 @@ private slots:
     {
         ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
-        const Homes homes(plan, u"on DB2"_s);
+        const InMemoryHomes homes(plan, u"on DB2"_s);
         const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMaster);
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
     void two_nodes_without_ha_mode_import_with_one_receiver()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const qsizetype node : {0, 1})
             homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -427,7 +431,7 @@ private slots:
         QFETCH(const int, pattern);
         QFETCH(const int, node);
         QFETCH(const bool, isCertain);
-        Homes homes(test::samplePlanWithGuidePaths(Pattern(pattern), u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern(pattern), u"wso2das-3.1.0"_s));
         homes.edit(node, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                    u"localMemberHost\">192.0.2.99"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -443,7 +447,8 @@ private slots:
     void loopback_or_copied_address_is_corrected_with_one_error()
     {
         for (const bool isCopied : {false, true}) {
-            Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+            InMemoryHomes homes(
+                test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
             const QString wrong = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
             homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                        u"localMemberHost\">"_s + wrong);
@@ -456,7 +461,7 @@ private slots:
 
     void node_on_another_database_server_gives_one_error_with_all_places()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMaster, kMetrics, kStores})
             homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -471,7 +476,7 @@ private slots:
     {
         ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry = {u"/_system/nodes"_s, MountKind::HideExisting, {}};
-        Homes homes(plan, u"virtual"_s);
+        InMemoryHomes homes(plan, u"virtual"_s);
         homes.edit(
             0, u"repository/conf/registry.xml"_s,
             u"(?s)<mount path=\"/_system/config\" overwrite=\"virtual\">\\s*<instanceId>gov.*?</mount>"_s,
@@ -484,7 +489,7 @@ private slots:
 
     void storm_mode_mixed_with_ha_mode_is_an_error()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         const QString modes = u"repository/conf/event-processor.xml"_s;
         homes.edit(1, modes, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
         homes.edit(1, modes, u"\"Distributed\" enable=\"false"_s,
@@ -496,7 +501,7 @@ private slots:
 
     void different_shard_count_is_an_error()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
         QCOMPARE(textsOf(*importHomes(homes.opened), Severity::Error),
@@ -505,7 +510,7 @@ private slots:
 
     void port_offset_from_a_system_property_is_an_error_instead_of_0()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -519,7 +524,7 @@ private slots:
 
     void renamed_server_is_recognised()
     {
-        Homes homes(
+        InMemoryHomes homes(
             test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
         homes.edited[0]->files.insert(u"bin/version.txt"_s,
                                       "WSO2 Identity Server Analytics v5.4.0-SNAPSHOT\n");
@@ -543,7 +548,7 @@ private slots:
 
     void standalone_server_has_no_error()
     {
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
         // With HA mode it is a member whose clustering was forgotten.
@@ -575,7 +580,7 @@ private slots:
         third.ip = u"192.0.2.23"_s;
         third.home = u"/srv/third"_s;
         plan.nodes.append(third);
-        Homes homes(plan, u"with a third"_s);
+        InMemoryHomes homes(plan, u"with a third"_s);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
         QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3); // it may be half configured

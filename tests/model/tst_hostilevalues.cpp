@@ -24,9 +24,9 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::HostileField;
 using test::HostileValue;
 using test::kHarmlessValue;
+using test::PlanTextField;
 
 namespace {
 
@@ -91,7 +91,7 @@ QStringList readBack(const QString &reference, const QList<std::pair<QString, QS
     QProcess python;
     const QTemporaryDir place; // what a value executes would leave its file here
     python.setWorkingDirectory(place.path());
-    python.start(u"python3"_s, {test::testFolder() + u"/support/readback.py"_s});
+    python.start(u"python3"_s, {test::testSourcesFolder() + u"/support/readback.py"_s});
     python.write(QJsonDocument(manifest).toJson());
     python.closeWriteChannel();
     if (!python.waitForFinished(120'000) || python.exitCode() != 0)
@@ -117,18 +117,18 @@ private slots:
     void hostile_value_is_refused_or_written_unchanged_data()
     {
         QTest::addColumn<int>("field");
-        for (qsizetype i = 0; i < test::hostileFields().size(); ++i)
-            QTest::newRow(test::hostileFields()[i].where) << int(i);
+        for (qsizetype i = 0; i < test::planTextFields().size(); ++i)
+            QTest::newRow(test::planTextFields()[i].where) << int(i);
     }
     void hostile_value_is_refused_or_written_unchanged()
     {
         QFETCH(const int, field);
-        const HostileField &hostile = test::hostileFields()[field];
+        const PlanTextField &hostile = test::planTextFields()[field];
         const QTemporaryDir folder;
         const Secrets secrets{{kDatabasePasswordName, u"db-secret"_s},
                               {kSvnPasswordName, u"svn-secret"_s}};
         const auto planWith = [&](const QString &value) {
-            return test::hostilePlan(hostile, value, folder.path());
+            return test::samplePlanWithValue(hostile, value, folder.path());
         };
         const QString reference = folder.filePath(u"reference"_s);
         QVERIFY_OK(writeAll(planWith(kHarmlessValue), secrets, reference));
@@ -210,7 +210,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const ClusterPlan plan =
-            test::hostilePlan(test::hostileFields().first(), u"10.0.0.1"_s, folder.path());
+            test::samplePlanWithValue(test::planTextFields().first(), u"10.0.0.1"_s, folder.path());
         const QString reference = folder.filePath(u"reference"_s);
         QVERIFY_OK(writeAll(
             plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},

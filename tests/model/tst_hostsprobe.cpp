@@ -67,15 +67,15 @@ private slots:
 
     void init()
     {
-        m_network.setHosts("127.0.0.1 localhost\n"
-                           "192.0.2.1 right.test right\n"
-                           "192.0.2.2 wrong.test\n"
-                           "127.0.1.1 debian.test debian\n"
-                           "192.0.2.4 first.test alias.test\n"
-                           "127.0.0.1 known.test\n"
-                           "2001:db8::5 six.test\n"
-                           "2001:db8::6 both.test\n"
-                           "192.0.2.6 both.test\n");
+        m_network.writeHostsFile("127.0.0.1 localhost\n"
+                                 "192.0.2.1 right.test right\n"
+                                 "192.0.2.2 wrong.test\n"
+                                 "127.0.1.1 debian.test debian\n"
+                                 "192.0.2.4 first.test alias.test\n"
+                                 "127.0.0.1 known.test\n"
+                                 "2001:db8::5 six.test\n"
+                                 "2001:db8::6 both.test\n"
+                                 "192.0.2.6 both.test\n");
         m_network.writeResolvConf("nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
     }
 
@@ -254,7 +254,7 @@ private slots:
 
     void ports_of_the_running_server_of_the_node_give_only_a_warning()
     {
-        DAS_STARTS_PROGRAMS();
+        DAS_SKIP_UNDER_TSAN();
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::Any, 9443));
         const QTemporaryDir home;

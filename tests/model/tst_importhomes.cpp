@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::EditedPack;
-using test::Homes;
+using test::InMemoryHomes;
 
 namespace {
 
@@ -96,7 +96,7 @@ class TestImportHomes : public QObject {
 private slots:
     void importing_configured_homes_reproduces_the_plan()
     {
-        const Homes homes(sevenNodes());
+        const InMemoryHomes homes(sevenNodes());
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(tellable(homes.plan)));
@@ -128,21 +128,21 @@ private slots:
         plan.eventProcessor.persistence = !profileById(product)->traits.supportsHaPersistence;
         plan.nodes[0].port = 4010;
         plan.nodes[0].portOffset += 2;
-        Homes homes(plan, u"other values"_s);
+        InMemoryHomes homes(plan, u"other values"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
-        const auto without = importHomes(Homes(plan, u"few values"_s).opened);
+        const auto without = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
         QVERIFY_OK(without);
         QCOMPARE(planToJson(without->plan), planToJson(tellable(plan)));
     }
 
     void missing_file_in_a_home_is_reported()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edited[kAnalyzer2]->missing.append(kRegistry);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -288,7 +288,7 @@ private slots:
         QFETCH(QString, after);
         QFETCH(QString, rule);
         QFETCH(QString, line);
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         static const QStringList before = wordsOf(importHomes(homes.opened)->issues);
         homes.edit(node, file, pattern, after);
         const auto imported = importHomes(homes.opened);
@@ -320,7 +320,7 @@ private slots:
 
     void password_is_removed_from_an_imported_url()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.replaceOnAllNodes(
             u"repository/conf/datasources/metrics-datasources.xml"_s, u"jdbc:mysql://[^<]*"_s,
             u"jdbc:sqlserver://;serverName=h;password=hunter2;databaseName=m"_s);
@@ -335,7 +335,7 @@ private slots:
 
     void imported_and_untouched_settings_are_listed()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         for (const qsizetype node : {kReceiver1, kAnalyzer2})
             homes.edit(node, kCarbon, u"</Server>"_s,
                        u"<Security><KeyStore><Location>orders.jks</Location></KeyStore></Security>"
@@ -370,7 +370,7 @@ private slots:
     {
         ClusterPlan plan = sevenNodes();
         plan.cluster.wellKnownMembers = Role::Receiver;
-        const auto imported = importHomes(Homes(plan, u"receivers only"_s).opened);
+        const auto imported = importHomes(InMemoryHomes(plan, u"receivers only"_s).opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
         QVERIFY(!rulesOf(*imported).join(u' ').contains(u"import.member"_s));
@@ -380,7 +380,7 @@ private slots:
     {
         ClusterPlan plan = sevenNodes();
         plan.cluster.secureVault = true;
-        Homes homes(plan, u"vault"_s);
+        InMemoryHomes homes(plan, u"vault"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
@@ -402,7 +402,7 @@ private slots:
 
     void one_deviating_node_does_not_change_the_plan()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kReceiver1, kAxis2, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -411,7 +411,7 @@ private slots:
 
     void node_with_an_empty_member_list_gets_missing_member_errors()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kReceiver1, kAxis2, u"(?s)<members>.*?</members>"_s, u"<members></members>"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -423,7 +423,7 @@ private slots:
 
     void loopback_address_is_reported_with_file_and_line()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kAnalyzer2, kAxis2, u"localMemberHost\">192\\.0\\.2\\.23"_s,
                    u"localMemberHost\">127.0.0.1"_s);
         const auto imported = importHomes(homes.opened);
@@ -438,7 +438,7 @@ private slots:
 
     void whitespace_line_endings_and_comments_do_not_affect_the_import()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kAnalyzer2, kAxis2, u"<parameter name=\"domain\">"_s,
                    u"<parameter\n   name = 'domain'  >"_s);
         homes.edit(kAnalyzer2, kAxis2, u"enable=\"true\""_s, u"enable = ' true '"_s);
@@ -461,7 +461,7 @@ private slots:
 
     void duplicate_element_is_resolved_as_the_product_resolves_it()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kAnalyzer2, kAxis2, u"<parameter name=\"domain\">"_s,
                    u"<parameter name=\"domain\">first</parameter><parameter name=\"domain\">"_s);
         const auto imported = importHomes(homes.opened);
@@ -471,7 +471,7 @@ private slots:
 
     void unused_hbase_datasource_is_reported()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         for (qsizetype node = 0; node < homes.edited.size(); ++node)
             homes.edited[node]->files.remove(kStores);
         const auto imported = importHomes(homes.opened);
@@ -509,7 +509,7 @@ private slots:
 
     void unconfigured_home_does_not_affect_the_cluster_settings()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edited[kAnalyzer2]->files.clear();
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -527,7 +527,7 @@ private slots:
     /// cacheId with its port twice.
     void mistakes_in_the_seven_node_guide_are_reported()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edited[node]->files.remove(kStores);
             homes.edited[node]->files.remove(kModes);
@@ -552,7 +552,7 @@ private slots:
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString conf = u"wso2/analytics/conf/"_s;
-        Homes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
+        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edit(node, conf + u"event-processor.xml"_s, u"name=\"Single\" enable=\"false\""_s,
                        u"name=\"Single\" enable=\"true\""_s);
@@ -609,7 +609,7 @@ private slots:
     {
         ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
-        const auto imported = importHomes(Homes(plan, u"copies"_s).opened);
+        const auto imported = importHomes(InMemoryHomes(plan, u"copies"_s).opened);
         QVERIFY_OK(imported);
         const auto link =
             std::ranges::find(imported->issues, u"spark.symbolic-link.missing"_s, &Issue::id);
@@ -620,7 +620,8 @@ private slots:
 
     void undetectable_roles_are_reported()
     {
-        const Homes homes(test::samplePlanWithGuidePaths(Pattern::Custom, u"wso2das-3.1.0"_s));
+        const InMemoryHomes homes(
+            test::samplePlanWithGuidePaths(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const auto unknown = std::ranges::count_if(imported->issues, [](const auto &each) {
@@ -636,7 +637,7 @@ private slots:
 
     void broken_xml_is_reported_with_its_line()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kAnalyzer2, kCarbon, u"</Ports>"_s, u"</Prts>"_s);
         const int line = lineOf(homes.bytes(kAnalyzer2, kCarbon), u"</Prts>"_s);
         QVERIFY_ERROR(importHomes(homes.opened),
@@ -645,7 +646,7 @@ private slots:
 
     void xml_error_does_not_show_the_password()
     {
-        Homes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodes());
         homes.edit(kAnalyzer2, kMetrics, u"<password>[^<]*<"_s, u"<password>a&hunter2;b<"_s);
         const auto imported = importHomes(homes.opened);
         const int line = lineOf(homes.bytes(kAnalyzer2, kMetrics), u"&hunter2"_s);

@@ -23,8 +23,8 @@ const QStringList kWizardOrder =
 QStringList sourcesBelow(const QString &folder)
 {
     QStringList files;
-    QDirIterator iterator(test::sourceFolder() + u'/' + folder, {u"*.h"_s, u"*.cpp"_s}, QDir::Files,
-                          QDirIterator::Subdirectories);
+    QDirIterator iterator(test::projectRootFolder() + u'/' + folder, {u"*.h"_s, u"*.cpp"_s},
+                          QDir::Files, QDirIterator::Subdirectories);
     while (iterator.hasNext())
         files.append(iterator.next());
     files.sort();
@@ -71,7 +71,7 @@ private slots:
                      qPrintable(path + u" is in a folder that the order does not name"_s));
             for (const QString &name : includesOf(path)) {
                 // Both have a folder "verify".
-                if (QFile::exists(test::sourceFolder() + u'/' + top + u'/' + name))
+                if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
                     QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= own,
                              qPrintable(path + u" includes "_s + name));
             }

@@ -48,7 +48,7 @@ private slots:
         }
         QFile::remove(place);
         QVERIFY(QFile::link(m->folder.filePath(target), place));
-        m->setOwner(BundleScriptFixture::kOwnerUid);
+        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(::chmod(qPrintable(roots), 0700), 0);
         m_before = outside();
     }
@@ -84,17 +84,20 @@ private slots:
                                 "    remember(sys.argv[2], {'nodes': []})\n"
                                 "except OSError as error:\n"
                                 "    print(error)\n"_s;
-        const QString folder = test::sourceFolder() + u"/resources/ansible/module_utils"_s;
+        const QString folder = test::projectRootFolder() + u"/resources/ansible/module_utils"_s;
         QCOMPARE(QProcess::execute(u"/usr/bin/python3"_s, {u"-c"_s, program, folder, m->home}), 0);
         QVERIFY(isUntouched());
     }
 
 private:
-    test::Tree outside() const { return test::snapshotTree(m->folder.filePath(u"outside"_s)); }
+    test::FolderSnapshot outside() const
+    {
+        return test::snapshotTree(m->folder.filePath(u"outside"_s));
+    }
     bool isUntouched() const { return test::firstDifference(outside(), m_before).isEmpty(); }
 
     std::unique_ptr<BundleScriptFixture> m;
-    test::Tree m_before;
+    test::FolderSnapshot m_before;
 };
 
 } // namespace das

@@ -237,7 +237,7 @@ private slots:
     /// Most events are never decoded.
     void skipped_events_do_not_affect_the_facts()
     {
-        QDirIterator logs(test::testFolder() + u"/data/logs"_s, {u"*.log"_s}, QDir::Files,
+        QDirIterator logs(test::testSourcesFolder() + u"/data/logs"_s, {u"*.log"_s}, QDir::Files,
                           QDirIterator::Subdirectories);
         QVERIFY(logs.hasNext());
         while (logs.hasNext()) {

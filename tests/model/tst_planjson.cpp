@@ -18,7 +18,7 @@ namespace {
 QByteArray sampleJson()
 {
     static const Result<QByteArray> json =
-        readFile(test::testFolder() + u"/data/plans/version1.dasplan"_s);
+        readFile(test::testSourcesFolder() + u"/data/plans/version1.dasplan"_s);
     return json.value();
 }
 

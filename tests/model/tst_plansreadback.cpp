@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::Homes;
+using test::InMemoryHomes;
 
 namespace {
 
@@ -286,7 +286,7 @@ private slots:
         QFETCH(const int, shape);
         ClusterPlan plan = test::samplePlanWithGuidePaths(shapes()[shape].pattern, product);
         shapes()[shape].make(plan);
-        const Homes homes(plan, QString::fromLatin1(shapes()[shape].name));
+        const InMemoryHomes homes(plan, QString::fromLatin1(shapes()[shape].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QString difference =

@@ -67,7 +67,7 @@ QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValu
         row.values.replaceInStrings(u"CONFIGPATH"_s, product.contains("-analytics-"_L1)
                                                          ? u"/_system/analytics_config"_s
                                                          : u"/_system/config"_s);
-        if (row.place == kChangedFilesMarker && row.file.endsWith("/datasources"_L1) &&
+        if (row.place == kChangedFilesKeyword && row.file.endsWith("/datasources"_L1) &&
             product.startsWith("wso2am-"_L1))
             row.values.append(u"stats-datasources.xml"_s);
         if (row.values == QStringList{u"TASKS"_s})
@@ -210,7 +210,7 @@ private:
 void TestProductValues::initTestCase()
 {
     if (qEnvironmentVariableIsSet("CI"))
-        QVERIFY2(!unpackedPacksFolder().isEmpty(), kNoUnpackedPacksMessage);
+        QVERIFY2(!unpackedPacksFolder().isEmpty(), kMissingPacksMessage);
 }
 
 void TestProductValues::configured_files_contain_the_expected_values_data()
@@ -279,7 +279,7 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
             continue;
         ++checked;
         QStringList actual;
-        if (row.place == kChangedFilesMarker) {
+        if (row.place == kChangedFilesKeyword) {
             for (const FileChange &file : changes.files) {
                 if (file.path.startsWith(row.file + u'/'))
                     actual.append(file.path.mid(row.file.size() + 1));
@@ -345,7 +345,7 @@ void TestProductValues::persistence_can_be_disabled()
     plan.eventProcessor.persistence = false;
     const Result<NodeChanges> changes = changesOf(plan, plan.nodes.first(), pack);
     QVERIFY_OK(changes);
-    const QString file = pack.configuration() + u"/event-processor.xml"_s;
+    const QString file = pack.configurationFolder() + u"/event-processor.xml"_s;
     const auto read = OverlayPack(pack, *changes).read(file);
     QVERIFY_OK(read);
     const auto found =

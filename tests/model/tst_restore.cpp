@@ -36,9 +36,9 @@ private slots:
 
     void repeated_undo_leads_to_the_original_files()
     {
-        const test::Tree stock = tree();
+        const test::FolderSnapshot stock = tree();
         write("one\n", true);
-        const test::Tree one = tree();
+        const test::FolderSnapshot one = tree();
         write("two\n", false);
 
         QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
@@ -80,7 +80,7 @@ private slots:
         write("one\n", false);
         const QList<BackupSet> shown = lastSets();
         write("two\n", false);
-        const test::Tree two = tree();
+        const test::FolderSnapshot two = tree();
         QVERIFY_ERROR(undoDeployment(shown, EditedFiles::Replace), u"in the meantime"_s);
         QCOMPARE(test::firstDifference(tree(), two), QString());
     }
@@ -88,7 +88,7 @@ private slots:
     void damaged_backup_leaves_all_folders_unchanged()
     {
         write("one\n", false);
-        const test::Tree one = tree();
+        const test::FolderSnapshot one = tree();
         const BackupSet set = listBackups(homes().last()).value().first();
         put(set.oldContentPath(set.files.first()), "damaged\n");
         QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
@@ -123,7 +123,7 @@ private:
 
     QStringList homes() const { return {m_folder->filePath(u"a"_s), m_folder->filePath(u"b"_s)}; }
     QList<BackupSet> lastSets() const { return lastDeployment(homes()).value().sets; }
-    test::Tree tree() const { return test::snapshotTree(m_folder->path()); }
+    test::FolderSnapshot tree() const { return test::snapshotTree(m_folder->path()); }
 
     static void put(const QString &path, const QByteArray &bytes)
     {

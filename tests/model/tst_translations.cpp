@@ -26,7 +26,7 @@ struct Message {
 
 QString fileOf(const QString &code)
 {
-    return test::sourceFolder() + u"/translations/das-setup_%1.ts"_s.arg(code);
+    return test::projectRootFolder() + u"/translations/das-setup_%1.ts"_s.arg(code);
 }
 
 QList<Message> messagesOf(const QString &code)

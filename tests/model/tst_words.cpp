@@ -70,8 +70,9 @@ QStringList textsBelow(const QString &folder)
                                          "\"((?:\\\\.|[^\"\\\\])*)\""_s);
     static const QRegularExpression attribute(u"\\b(?:why|what|means|cure)=\"([^\"]*)\""_s);
     QStringList texts;
-    QDirIterator files(test::sourceFolder() + u'/' + folder, {u"*.cpp"_s, u"*.h"_s, u"*.xml"_s},
-                       QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(test::projectRootFolder() + u'/' + folder,
+                       {u"*.cpp"_s, u"*.h"_s, u"*.xml"_s}, QDir::Files,
+                       QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString path = files.next();
         const QRegularExpression &said = path.endsWith(".xml"_L1) ? attribute : text;
@@ -112,7 +113,7 @@ private slots:
         static const QRegularExpression type(u"\\b(?:class|struct) (\\w+)[^;()]*\\{"_s);
         QStringList names;
         for (const char *folder : {"app", "model", "wizard"}) {
-            QDirIterator files(test::sourceFolder() + u'/' + QLatin1StringView(folder),
+            QDirIterator files(test::projectRootFolder() + u'/' + QLatin1StringView(folder),
                                {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
             while (files.hasNext())
                 for (const QRegularExpressionMatch &match :
@@ -135,7 +136,7 @@ private slots:
         static const QRegularExpression allowed(
             u"^(?:[a-z0-9_]+|initTestCase(?:_data)?|cleanupTestCase)$"_s);
         QStringList names;
-        QDirIterator files(test::sourceFolder() + u"/tests"_s, {u"*.cpp"_s}, QDir::Files,
+        QDirIterator files(test::projectRootFolder() + u"/tests"_s, {u"*.cpp"_s}, QDir::Files,
                            QDirIterator::Subdirectories);
         while (files.hasNext()) {
             const QString section = slotSection.match(fileText(files.next())).captured();

@@ -40,22 +40,22 @@ private slots:
     void plan_needs_only_four_typed_values()
     {
         QSettings().clear(); // no way to deploy was ever chosen
-        m_typist.enter(qEnvironmentVariable("DAS_PACK"));
+        m_typist.replaceFocusedText(qEnvironmentVariable("DAS_PACK"));
         m_typist.simulatedUser().press(Qt::Key_M, Qt::AltModifier);
         QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
-        m_typist.continueTo(u"databases"_s);
-        m_typist.enter(qEnvironmentVariable("DAS_DATABASE_HOST"));
+        m_typist.advanceToPage(u"databases"_s);
+        m_typist.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_HOST"));
         m_typist.tabTo(u"mysqlPasswordEdit"_s);
-        m_typist.enter(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
+        m_typist.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
         m_typist.simulatedUser().click(u"downloadJarsButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
                                  kDeploying);
-        m_typist.continueTo(u"nodes"_s);
+        m_typist.advanceToPage(u"nodes"_s);
         m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
         m_typist.simulatedUser().press(Qt::Key_Return);
-        m_typist.continueTo(u"deployment-synchronizer"_s);
+        m_typist.advanceToPage(u"deployment-synchronizer"_s);
         m_typist.simulatedUser().press(Qt::Key_O, Qt::AltModifier); // "None"
-        m_typist.continueTo(u"write"_s);
+        m_typist.advanceToPage(u"write"_s);
         QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
     }
 
@@ -80,7 +80,7 @@ private slots:
 
     void fetched_logs_confirm_that_both_nodes_joined()
     {
-        m_typist.continueTo(u"verify"_s);
+        m_typist.advanceToPage(u"verify"_s);
         const auto *detail = driver().find<ElidedLabel>(u"verifyDetail"_s);
         // It also tells of Spark, which this pack lacks.
         QTRY_VERIFY_WITH_TIMEOUT(detail->text().startsWith(u"All 2 nodes have joined"_s),

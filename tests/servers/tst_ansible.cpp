@@ -153,14 +153,14 @@ private slots:
                      refused.output.contains("carbon.xml is neither the original file"),
                  refused.output.constData());
         QCOMPARE(test::firstDifference(m_cluster.snapshotHome(m_plan.nodes[0]),
-                                       m_cluster.before[m_plan.nodes[0].id]),
+                                       m_cluster.homeSnapshots[m_plan.nodes[0].id]),
                  QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
         QVERIFY(QFile::remove(edited));
-        m_cluster.before.insert(m_plan.nodes[1].id, {});
+        m_cluster.homeSnapshots.insert(m_plan.nodes[1].id, {});
         QVERIFY_OK(writeFile(edited, stock, kPublicFileMode));
         m_cluster.chownToServerUser(edited);
-        m_cluster.before.insert(m_plan.nodes[1].id, m_cluster.snapshotHome(m_plan.nodes[1]));
+        m_cluster.homeSnapshots.insert(m_plan.nodes[1].id, m_cluster.snapshotHome(m_plan.nodes[1]));
     }
 
     void unwritable_host_leaves_every_host_unchanged()
@@ -200,9 +200,9 @@ private slots:
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
         for (const NodePlan &node : m_plan.nodes) {
             if (node.id != u"receiver2"_s)
-                QCOMPARE(
-                    test::firstDifference(m_cluster.snapshotHome(node), m_cluster.before[node.id]),
-                    QString());
+                QCOMPARE(test::firstDifference(m_cluster.snapshotHome(node),
+                                               m_cluster.homeSnapshots[node.id]),
+                         QString());
         }
         // Back again; the next run brings all to the same state.
         const auto again = m_cluster.servers.emplace(m_cluster.servers.erase(dying));
@@ -261,7 +261,8 @@ private slots:
         QVERIFY(refused.exitCode != 0);
         QVERIFY2(refused.output.contains("registry.xml was edited since"),
                  refused.output.constData());
-        QVERIFY(m_cluster.snapshotHome(m_plan.nodes[0]) != m_cluster.before[m_plan.nodes[0].id]);
+        QVERIFY(m_cluster.snapshotHome(m_plan.nodes[0]) !=
+                m_cluster.homeSnapshots[m_plan.nodes[0].id]);
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
         QVERIFY_OK(writeFile(edited, configured, kPublicFileMode));
     }

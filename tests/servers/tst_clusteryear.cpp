@@ -56,8 +56,8 @@ class TestClusterYear : public QObject {
     /// What happened since it was asked last: "-receiver2 +receiver2".
     QString news()
     {
-        const QStringList lines =
-            m_cluster.java.history().mid(std::exchange(m_seen, m_cluster.java.history().size()));
+        const QStringList lines = m_cluster.java.startStopHistory().mid(
+            std::exchange(m_seen, m_cluster.java.startStopHistory().size()));
         QStringList news;
         for (const QString &line : lines)
             news.append(line.first(1) + line.section(u'/', -1));
@@ -101,8 +101,8 @@ private slots:
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
-        m_network.setHosts("127.0.0.1 localhost\n");
-        m_cluster.owner.clear();
+        m_network.writeHostsFile("127.0.0.1 localhost\n");
+        m_cluster.serverUser.clear();
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s,
                          u"indexer2"_s, u"dashboard"_s});
         setPassword("first-Passw0rd");
@@ -194,7 +194,7 @@ private slots:
         QCOMPARE(nodeSurvey({}, found).left.size(), 2); // --back tells of them
         for (const NodePlan &stopped : {old, gone})
             QCOMPARE(test::firstDifference(m_cluster.snapshotHome(stopped),
-                                           m_cluster.before[stopped.id]),
+                                           m_cluster.homeSnapshots[stopped.id]),
                      QString());
     }
 
@@ -270,7 +270,7 @@ private slots:
     {
         QMap<QString, Roles> running;
         bool isComplete = false;
-        const QStringList history = m_cluster.java.history();
+        const QStringList history = m_cluster.java.startStopHistory();
         for (const QString &line : history) {
             if (line.startsWith(u'+'))
                 running.insert(line.mid(1), m_roles[line.mid(1)]);

@@ -104,7 +104,7 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const TableScriptsByPath, scripts);
         ProbeInput input = inputFor(product);
-        m_mysql.use(input.plan, u"das"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
         dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY(m_mysql.execute({u"CREATE TABLE regdb.SOMEBODYS (ID INTEGER)"_s}));
@@ -129,10 +129,10 @@ private slots:
         QVERIFY(other.execute({u"CREATE USER 'metering'@'127.0.0.1' IDENTIFIED BY 'own'"_s,
                                u"GRANT ALL PRIVILEGES ON *.* TO 'metering'@'127.0.0.1'"_s}));
         ProbeInput input = inputFor(u"wso2das-3.1.0"_s);
-        other.use(input.plan, u"metering"_s);
+        other.configurePlan(input.plan, u"metering"_s);
         input.plan.databases.metrics = {.user = u"metering"_s,
                                         .url = jdbcUrl(input.plan.connection(), u"elsewhere"_s)};
-        m_mysql.use(input.plan, u"das"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
         // The password of the first server is not sent to another one.
         QVERIFY(!databaseServers(input.plan, input.secrets)
                      .last()
@@ -169,7 +169,7 @@ private slots:
     void script_that_fails_on_mysql_leaves_no_table()
     {
         ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
-        m_mysql.use(input.plan, u"das"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
         dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
         const TableScriptsByPath scripts{
@@ -183,7 +183,7 @@ private slots:
     void pack_without_table_scripts_is_reported()
     {
         ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
-        m_mysql.use(input.plan, u"das"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY_ERROR(createMissingTables(input, {}),
                       u"The product pack does not contain dbscripts/mysql.sql"_s);
@@ -197,7 +197,7 @@ private slots:
         QVERIFY(!m_postgres.run({u"CREATE ROLE das LOGIN CREATEDB PASSWORD 'pa\"ss''w\\örd'"_s})
                      .isEmpty());
         ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
-        m_postgres.use(input.plan, u"das"_s);
+        m_postgres.configurePlan(input.plan, u"das"_s);
         QVERIFY_OK(createMissingDatabases(input));
         TableScriptsByPath scripts{
             {u"dbscripts/postgresql.sql"_s, kPostgres + "CREATE NONSENSE;\n"},

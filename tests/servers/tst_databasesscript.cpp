@@ -57,7 +57,7 @@ private slots:
         test::MariaDbServer server;
         QVERIFY2(server.start(), server.output().constData());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-        server.use(plan, u"root"_s);
+        server.configurePlan(plan, u"root"_s);
         runScript(plan, test::MariaDbServer::kRootPassword);
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
             const bool isByScript = tableMaker(database.tables).isEmpty();
@@ -73,7 +73,7 @@ private slots:
         test::PostgresProcess server;
         QVERIFY2(server.start({}), server.output().constData());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-        server.use(plan, u"postgres"_s);
+        server.configurePlan(plan, u"postgres"_s);
         runScript(plan, test::PostgresProcess::kRootPassword);
         const QString count = u"SELECT count(*) FROM pg_tables WHERE tablename = 't'"_s;
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
@@ -90,7 +90,7 @@ private slots:
         test::PostgresProcess server;
         QVERIFY2(server.start({}), server.output().constData());
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
-        server.use(plan, u"postgres"_s);
+        server.configurePlan(plan, u"postgres"_s);
         plan.connection().host.clear();
         plan.connection().port = 1;
         plan.connection().url =

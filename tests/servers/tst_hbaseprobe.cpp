@@ -38,7 +38,7 @@ private slots:
     void initTestCase()
     {
         DAS_NEEDS_ZOOKEEPER();
-        m_zooKeeperPort = test::freePort();
+        m_zooKeeperPort = test::findFreePort();
         QVERIFY2(m_zooKeeper.start({1, m_zooKeeperPort, {}, 0}), m_zooKeeper.output().constData());
     }
 
@@ -155,7 +155,8 @@ private slots:
 
     void refusing_master_is_the_only_failure()
     {
-        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", test::freePort())));
+        QVERIFY(
+            write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", test::findFreePort())));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
@@ -173,7 +174,7 @@ private slots:
 
     void refusing_region_server_is_the_only_failure()
     {
-        const int port = test::freePort();
+        const int port = test::findFreePort();
         QVERIFY(write(regionServer(port), test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
@@ -245,7 +246,7 @@ private slots:
 
     void zookeeper_faults_are_reported_within_the_timeout_data()
     {
-        test::addFaultRows({u"ZooKeeper"_s, u"is not a ZooKeeper server: it "_s, u"0.6 s"_s});
+        test::addServerFaultRows({u"ZooKeeper"_s, u"is not a ZooKeeper server: it "_s, u"0.6 s"_s});
     }
     void zookeeper_faults_are_reported_within_the_timeout()
     {

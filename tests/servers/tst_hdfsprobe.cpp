@@ -16,7 +16,7 @@ namespace das {
 
 using test::FakeNameNode;
 using test::Fault;
-using State = test::FakeNameNode::State;
+using State = test::FakeNameNode::ServerMode;
 
 namespace {
 
@@ -111,11 +111,11 @@ private slots:
 
     void each_problem_affects_only_its_own_check_data()
     {
-        QTest::addColumn<FakeNameNode::Setup>("setup");
+        QTest::addColumn<FakeNameNode::Configuration>("setup");
         QTest::addColumn<QString>("check");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("words");
-        using Setup = FakeNameNode::Setup;
+        using Setup = FakeNameNode::Configuration;
         QTest::newRow("standby") << Setup{.state = State::Standby} << u"state"_s
                                  << ProbeStatus::Failed << u"state standby"_s;
         QTest::newRow("starting") << Setup{.state = State::Starting} << u"server"_s
@@ -145,12 +145,13 @@ private slots:
         QTest::newRow("a root of somebody else")
             << Setup{.hasDataFolder = false, .mode = 0755} << u"writing"_s << ProbeStatus::Warned
             << u"Only das can write to /,"_s;
-        QTest::newRow("version is a secret") << Setup{.allowsVersionRequest = false} << u"server"_s
-                                             << ProbeStatus::Passed << u"superuser"_s;
+        QTest::newRow("version is a secret")
+            << Setup{.allowsHadoopVersionQuery = false} << u"server"_s << ProbeStatus::Passed
+            << u"superuser"_s;
     }
     void each_problem_affects_only_its_own_check()
     {
-        QFETCH(const FakeNameNode::Setup, setup);
+        QFETCH(const FakeNameNode::Configuration, setup);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         const FakeNameNode server(setup);
@@ -193,7 +194,7 @@ private slots:
 
     void faults_are_reported_within_the_timeout_data()
     {
-        test::addFaultRows({u"Hadoop RPC"_s, u"is not a NameNode: it "_s, {}});
+        test::addServerFaultRows({u"Hadoop RPC"_s, u"is not a NameNode: it "_s, {}});
     }
     void faults_are_reported_within_the_timeout()
     {

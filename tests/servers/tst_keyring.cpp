@@ -74,7 +74,7 @@ void TestKeyring::initTestCase()
 {
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
-    m_session.join();
+    m_session.applyToCurrentProcess();
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
     QVERIFY(m_session.start());
 }
@@ -128,7 +128,7 @@ void TestKeyring::silent_keyring_times_out()
     QCOMPARE(write(ring, kAccount, QString::fromUtf8(kPassword)), KeyringReply::NoKeyring);
     QVERIFY(clock.elapsed() >= 900);
     QVERIFY(clock.elapsed() < 10000);
-    QVERIFY(silent.calls() > 0);
+    QVERIFY(silent.callCount() > 0);
 }
 
 void TestKeyring::password_is_stored_read_and_deleted()

@@ -51,7 +51,7 @@ void TestRingPasswords::initTestCase()
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
     QVERIFY(m_session.start());
-    m_session.join();
+    m_session.applyToCurrentProcess();
     QProcess sample;
     sample.start(QStringLiteral(DAS_SETUP_PROGRAM),
                  {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
@@ -158,7 +158,7 @@ void TestRingPasswords::silent_keyring_times_out()
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.startsWith(kIsNeeded), run.err.constData());
     QVERIFY(clock.elapsed() < 30000);
-    QVERIFY(silent.calls() > 0);
+    QVERIFY(silent.callCount() > 0);
 }
 
 void TestRingPasswords::cleanupTestCase()

@@ -76,7 +76,7 @@ private slots:
     void init()
     {
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        m_server.use(m_plan, u"das"_s);
+        m_server.configurePlan(m_plan, u"das"_s);
         m_plan.connection().urlOptions = u"useSSL=false"_s;
         m_password = kPassword;
         if (m_isRunning)
@@ -240,7 +240,7 @@ private slots:
     {
         QFETCH(const QString, product);
         m_plan = samplePlan(Pattern::FullyDistributed, product);
-        m_server.use(m_plan, u"das"_s);
+        m_server.configurePlan(m_plan, u"das"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET utf8mb4"_s}));
         const ProbeReport report = reportOf(probe(), u"encoding"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));

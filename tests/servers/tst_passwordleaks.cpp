@@ -58,7 +58,7 @@ private slots:
     void refused_passwords_are_not_leaked();
     void broken_input_files_do_not_leak_their_passwords();
     void every_verb_was_tested_for_leaks();
-    void cleanup() { m_scene.checkFiles(); }
+    void cleanup() { m_scene.verifyNoFileLeaks(); }
 
 private:
     QString path(const QString &name) const { return m_scene.path(name); }
@@ -69,7 +69,7 @@ private:
     {
         return m_scene.run(arguments, source, planted, inject);
     }
-    QString plan() const { return test::samplePlanFile(path(u"cluster"_s)); }
+    QString plan() const { return test::samplePlanPath(path(u"cluster"_s)); }
     QString servers() const { return path(u"servers.dasplan"_s); }
 
     PasswordLeakChecker m_scene{QStringLiteral(DAS_SETUP_PROGRAM)};
@@ -87,24 +87,25 @@ void TestPasswordLeaks::initTestCase()
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
     QVERIFY(m_scene.session().start() && m_scene.session().startKeyring());
-    m_scene.session().join();
+    m_scene.session().applyToCurrentProcess();
     QVERIFY2(m_mariaDb.start(), m_mariaDb.output().constData());
     QVERIFY(m_mariaDb.execute({u"CREATE USER das@'127.0.0.1' IDENTIFIED BY "_s +
-                                   sqlText(PasswordLeakChecker::kOldPasswords.mysql()),
+                                   sqlText(PasswordLeakChecker::kOldPasswords.mysqlPassword()),
                                u"GRANT ALL PRIVILEGES ON *.* TO das@'127.0.0.1'"_s}));
-    m_svn.emplace(PasswordLeakChecker::kOldPasswords.svn());
+    m_svn.emplace(PasswordLeakChecker::kOldPasswords.svnPassword());
     QVERIFY2(m_svn->start(), m_svn->output().constData());
     run({u"sample"_s, u"--out"_s, path(u"sample"_s)});
     m_plan = test::samplePlanWithHomes(path(u"cluster"_s));
     m_plan.source = path(u"sample/"_s) + QDir(path(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
     QVERIFY_OK(writeFile(plan(), planToJson(m_plan), kPublicFileMode));
-    keepInRing(u"mysql://root@192.0.2.53:3306"_s, PasswordLeakChecker::kOldPasswords.mysql());
+    keepInRing(u"mysql://root@192.0.2.53:3306"_s,
+               PasswordLeakChecker::kOldPasswords.mysqlPassword());
     keepInRing(u"svn das http://svn.example.com/svn/das300rc_repo"_s,
-               PasswordLeakChecker::kOldPasswords.svn());
+               PasswordLeakChecker::kOldPasswords.svnPassword());
 
     ClusterPlan reached = m_plan;
-    m_mariaDb.use(reached, u"das"_s);
-    reached.deploymentSync.url = m_svn->svn(u"repo/das"_s);
+    m_mariaDb.configurePlan(reached, u"das"_s);
+    reached.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
     reached.deploymentSync.user = u"writer"_s;
     QVERIFY_OK(writeFile(servers(), planToJson(reached), kPublicFileMode));
 }
@@ -304,8 +305,9 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
     for (const QString &unfit : {u"${"_s, u"\u0001"_s}) {
         const QString file = m_scene.inputPath(PasswordLeakChecker::kUnencodablePasswords.name);
         const QJsonObject secrets{
-            {u"mysql.password"_s, PasswordLeakChecker::kUnencodablePasswords.mysql() + unfit},
-            {u"svn.password"_s, PasswordLeakChecker::kUnencodablePasswords.svn() + unfit}};
+            {u"mysql.password"_s,
+             PasswordLeakChecker::kUnencodablePasswords.mysqlPassword() + unfit},
+            {u"svn.password"_s, PasswordLeakChecker::kUnencodablePasswords.svnPassword() + unfit}};
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFileMode));
         QCOMPARE(
             run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
@@ -343,7 +345,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
             QVERIFY_OK(
                 writeFile(file, bytes.insert(bytes.lastIndexOf("</"), text), kPublicFileMode));
         }
-        const QString file = test::samplePlanFile(m_scene.inputPath(u"broken"_s));
+        const QString file = test::samplePlanPath(m_scene.inputPath(u"broken"_s));
         run({u"diff"_s, file}, File);
         QCOMPARE(run({u"apply"_s, file}, File).exitCode, 3);
         QStringList homes;

@@ -75,7 +75,7 @@ private slots:
     void init()
     {
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        m_server.use(m_plan, u"das"_s);
+        m_server.configurePlan(m_plan, u"das"_s);
         m_secrets = {{kDatabasePasswordName, kPassword}};
     }
 

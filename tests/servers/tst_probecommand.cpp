@@ -60,7 +60,7 @@ private slots:
         QVERIFY(m_mariaDb.execute(
             {u"CREATE USER das@'127.0.0.1' IDENTIFIED BY '%1'"_s.arg(kMySqlPassword),
              u"GRANT ALL PRIVILEGES ON *.* TO das@'127.0.0.1'"_s}));
-        m_zooKeeperPort = test::freePort();
+        m_zooKeeperPort = test::findFreePort();
         QVERIFY2(m_zooKeeper.start({1, m_zooKeeperPort, {}, 0}), m_zooKeeper.output().constData());
         QVERIFY(test::writeZnode(m_zooKeeperPort,
                                  u"/hbase/rs/hbase,%1,1450000000000"_s.arg(m_regionServer.port()),
@@ -88,14 +88,14 @@ private slots:
         QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
                                  test::masterZnodeData("hbase", m_master.port())));
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-        m_mariaDb.use(m_plan, u"das"_s);
+        m_mariaDb.configurePlan(m_plan, u"das"_s);
         m_plan.connection().urlOptions = u"useSSL=false"_s;
         m_plan.eventStore.zookeeperQuorum = {u"hbase"_s};
         m_plan.eventStore.zookeeperPort = m_zooKeeperPort;
         m_plan.eventStore.hbaseMaster = u"hbase:%1"_s.arg(m_master.port());
         m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(m_nameNode.port());
         m_plan.hosts = {{u"hbase"_s, u"127.0.0.1"_s}, {u"svn.test"_s, u"127.0.0.1"_s}};
-        m_plan.deploymentSync.url = m_svn->svn(u"repo/das"_s);
+        m_plan.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
         m_plan.deploymentSync.user = u"writer"_s;
         for (int i = 0; i < m_plan.nodes.size(); ++i) {
             NodePlan &node = m_plan.nodes[i];
@@ -147,22 +147,22 @@ private slots:
     void each_broken_service_is_the_only_failure()
     {
         QFETCH(const QString, broken);
-        const test::FakeNameNode standby({.state = test::FakeNameNode::State::Standby});
+        const test::FakeNameNode standby({.state = test::FakeNameNode::ServerMode::Standby});
         if (broken == u"mysql-port"_s)
-            m_plan.connection().port = test::freePort();
+            m_plan.connection().port = test::findFreePort();
         else if (broken == u"mysql-user"_s)
             m_plan.connection().user = u"nobody-here"_s;
         else if (broken == u"mysql-database"_s)
             makeUserWithoutRights();
         else if (broken == u"hbase-master"_s)
             QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
-                                     test::masterZnodeData("hbase", test::freePort())));
+                                     test::masterZnodeData("hbase", test::findFreePort())));
         else if (broken == u"hdfs-port"_s)
-            m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(test::freePort());
+            m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(test::findFreePort());
         else if (broken == u"hdfs-standby"_s)
             m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(standby.port());
         else if (broken == u"svn-path"_s)
-            m_plan.deploymentSync.url = m_svn->svn(u"no-such-repository"_s);
+            m_plan.deploymentSync.url = m_svn->svnUrl(u"no-such-repository"_s);
         else if (broken == u"svn-user"_s)
             m_plan.deploymentSync.user = u"nobody-here"_s;
         else if (broken == u"svn-reader"_s)
@@ -172,7 +172,7 @@ private slots:
         else if (broken == u"svn-name"_s)
             m_plan.hosts.removeLast();
         else if (broken == u"zookeeper-port"_s)
-            m_plan.eventStore.zookeeperPort = test::freePort();
+            m_plan.eventStore.zookeeperPort = test::findFreePort();
         else if (broken == u"port-taken"_s)
             m_plan.nodes[2].port = m_master.port();
         else

@@ -95,7 +95,7 @@ private slots:
         m_cluster.snapshotHomes();
         m_cluster.writeAnsibleAndSshSettings();
         forgetHosts();
-        QVERIFY(m_network.setHome(m_cluster.path(u"user"_s)));
+        QVERIFY(m_network.setUserHomeFolder(m_cluster.path(u"user"_s)));
     }
 
     void import_does_not_sign_in_to_an_unknown_host()
@@ -122,7 +122,8 @@ private slots:
         const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(foundNodes(), (QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s}));
-        const test::Tree snapshots = test::snapshotTree(m_cluster.path(u"found.snapshots"_s));
+        const test::FolderSnapshot snapshots =
+            test::snapshotTree(m_cluster.path(u"found.snapshots"_s));
         QCOMPARE(snapshots.size(), 3);
         for (const test::TreeEntry &snapshot : snapshots)
             QVERIFY(!snapshot.content.contains("Passw0rd"));

@@ -63,12 +63,12 @@ private slots:
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
-        m_network.setHosts("127.0.0.1 localhost database svn.example.com\n");
+        m_network.writeHostsFile("127.0.0.1 localhost database svn.example.com\n");
         m_cluster.start(
             {u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s, u"dashboard"_s});
         QVERIFY(test::makePackZip(m_cluster.path(m_cluster.plan.source), {u"--scripts"_s}));
         QVERIFY2(m_mysql.start(), m_mysql.output().constData());
-        m_mysql.use(m_cluster.plan, u"das"_s);
+        m_mysql.configurePlan(m_cluster.plan, u"das"_s);
         m_cluster.plan.connection().host = u"database"_s; // of all nodes
         // Only one has its home, and the last one lacks the folder above it too.
         for (const NodePlan &node : std::as_const(m_cluster.plan.nodes))
@@ -78,7 +78,7 @@ private slots:
         m_cluster.createFile(u"homes/receiver1.das-setup-new/bin/version.txt"_s, {});
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
         m_cluster.snapshotHomes();
-        m_cluster.enableHostChecks();
+        m_cluster.enablePreDeploymentChecks();
         m_cluster.writeAnsibleAndSshSettings();
         qputenv(kDatabasePasswordVariable, "mysql-{{ &<\"'\\ -Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-$x €{% -Passw0rd");
@@ -152,7 +152,7 @@ private slots:
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
         environment.insert(u"ANSIBLE_CALLBACK_PLUGINS"_s,
-                           test::sourceFolder() + u"/resources/ansible/callback_plugins"_s);
+                           test::projectRootFolder() + u"/resources/ansible/callback_plugins"_s);
         environment.insert(u"ANSIBLE_STDOUT_CALLBACK"_s, u"das_setup_progress"_s);
         environment.insert(u"DAS_SETUP_STOP"_s, folder + u"/stop"_s);
         QProcess run;

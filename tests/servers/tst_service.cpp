@@ -81,7 +81,7 @@ class TestService : public QObject {
 private slots:
     void initTestCase()
     {
-        if (!m_machine.prepare()) {
+        if (!m_machine.mountFileSystem()) {
             QVERIFY2(!qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"), "root may do this");
             QSKIP("only root may run a systemd of its own");
         }
@@ -89,7 +89,7 @@ private slots:
         for (const QString &name : samplePackFiles())
             put(kHome + u'/' + name, (*pack->read(name))->bytes);
         put(u"/srv/jdk/bin/java"_s,
-            readFile(test::testFolder() + u"/support/standinjava.py"_s).value());
+            readFile(test::testSourcesFolder() + u"/support/standinjava.py"_s).value());
         put(u"/srv/jdk/members/.keep"_s, {});
         QCOMPARE(QProcess::execute(u"chown"_s,
                                    {u"-R"_s, QString::number(kAccount), m_machine.path(u"/srv"_s)}),

@@ -100,16 +100,17 @@ private slots:
                              "commit passed, version passed"_s;
         const QString all =
             QString(most).replace(u"server passed"_s, u"server passed, certificate passed"_s);
-        QTest::newRow("svn") << m_servers->svn(u"repo/das"_s) << most;
-        QTest::newRow("svn, at the root") << m_servers->svn(u"repo"_s) << most;
-        QTest::newRow("http") << m_servers->http(u"repo/das"_s) << most;
-        QTest::newRow("http, at the root") << m_servers->http(u"repo/"_s) << most;
-        QTest::newRow("https") << m_servers->https(SvnServers::Good, u"repo/das"_s) << all;
-        QTest::newRow("svn, folder of the tenant") << m_servers->svn(u"repo/used"_s) << most;
-        QTest::newRow("http, folder of the tenant") << m_servers->http(u"repo/used"_s) << most;
-        QTest::newRow("svn, folders still to be made") << m_servers->svn(u"repo/not/yet"_s) << most;
+        QTest::newRow("svn") << m_servers->svnUrl(u"repo/das"_s) << most;
+        QTest::newRow("svn, at the root") << m_servers->svnUrl(u"repo"_s) << most;
+        QTest::newRow("http") << m_servers->httpUrl(u"repo/das"_s) << most;
+        QTest::newRow("http, at the root") << m_servers->httpUrl(u"repo/"_s) << most;
+        QTest::newRow("https") << m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s) << all;
+        QTest::newRow("svn, folder of the tenant") << m_servers->svnUrl(u"repo/used"_s) << most;
+        QTest::newRow("http, folder of the tenant") << m_servers->httpUrl(u"repo/used"_s) << most;
+        QTest::newRow("svn, folders still to be made")
+            << m_servers->svnUrl(u"repo/not/yet"_s) << most;
         QTest::newRow("http, folders still to be made")
-            << m_servers->http(u"repo/not/yet"_s) << most;
+            << m_servers->httpUrl(u"repo/not/yet"_s) << most;
     }
     void user_with_write_access_passes()
     {
@@ -126,7 +127,8 @@ private slots:
 
     void open_repository_passes_without_credentials()
     {
-        for (const QString &url : {m_servers->svn(u"open"_s), m_servers->open(u"open"_s)}) {
+        for (const QString &url :
+             {m_servers->svnUrl(u"open"_s), m_servers->anonymousHttpUrl(u"open"_s)}) {
             const QList<ProbeReport> reports = test::runProbeTask(taskFor(url, {}, {}));
             QVERIFY2(countOf(reports, ProbeStatus::Failed) == 0, qPrintable(test::textOf(reports)));
             QCOMPARE(test::reportOf(reports, u"commit"_s).status, ProbeStatus::Passed);
@@ -135,7 +137,8 @@ private slots:
 
     void clock_and_version_of_a_web_server_are_read()
     {
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(m_servers->http(u"repo"_s)));
+        const QList<ProbeReport> reports =
+            test::runProbeTask(taskFor(m_servers->httpUrl(u"repo"_s)));
         QCOMPARE(test::reportOf(reports, u"clock"_s).status, ProbeStatus::Passed);
         QVERIFY(test::reportOf(reports, u"version"_s)
                     .facts.value("serverVersion"_L1)
@@ -151,8 +154,8 @@ private slots:
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
         for (const auto &[scheme, base] :
-             {std::pair{"svn", m_servers->svn({})}, std::pair{"http", m_servers->http({})},
-              std::pair{"https", m_servers->https(SvnServers::Good, {})}}) {
+             {std::pair{"svn", m_servers->svnUrl({})}, std::pair{"http", m_servers->httpUrl({})},
+              std::pair{"https", m_servers->httpsUrl(SvnServers::Valid, {})}}) {
             const auto row = [scheme = scheme](const char *name) -> QTestData & {
                 return QTest::addRow("%s, %s", scheme, name);
             };
@@ -173,16 +176,16 @@ private slots:
                                  << u"repository"_s << u"No repository at "_s;
         }
         QTest::newRow("svn, anybody reads, no user commits")
-            << m_servers->svn(u"readable"_s) << QString() << QString() << u"commit"_s
+            << m_servers->svnUrl(u"readable"_s) << QString() << QString() << u"commit"_s
             << u"Committing requires a user"_s;
         QTest::newRow("svn, anybody reads, wrong password")
-            << m_servers->svn(u"readable"_s) << u"writer"_s << u"wr0ng-one"_s << u"commit"_s
+            << m_servers->svnUrl(u"readable"_s) << u"writer"_s << u"wr0ng-one"_s << u"commit"_s
             << u"Access denied for writer"_s;
         QTest::newRow("http, moved")
-            << m_servers->http({}).chopped(4) + u"moved"_s << u"writer"_s << kPassword
+            << m_servers->httpUrl({}).chopped(4) + u"moved"_s << u"writer"_s << kPassword
             << u"repository"_s << u"The server redirects to http://svn.test:"_s;
         QTest::newRow("http, no repository at all")
-            << m_servers->http({}).chopped(4) + u"elsewhere"_s << u"writer"_s << kPassword
+            << m_servers->httpUrl({}).chopped(4) + u"elsewhere"_s << u"writer"_s << kPassword
             << u"repository"_s << u"No repository at "_s;
     }
     void each_problem_gives_exactly_one_failure()
@@ -207,7 +210,7 @@ private slots:
         QTest::addColumn<SvnServers::Certificate>("certificate");
         QTest::addColumn<QString>("words");
         QTest::newRow("issuer unknown")
-            << SvnServers::Unknown << u"this computer does not trust its issuer"_s;
+            << SvnServers::UntrustedIssuer << u"this computer does not trust its issuer"_s;
         QTest::newRow("expired") << SvnServers::Expired << u"it has expired"_s;
         QTest::newRow("another host")
             << SvnServers::WrongHostName << u"issued for another host name"_s;
@@ -217,16 +220,17 @@ private slots:
         QFETCH(const SvnServers::Certificate, certificate);
         QFETCH(const QString, words);
         const QList<ProbeReport> reports =
-            test::runProbeTask(taskFor(m_servers->https(certificate, u"repo/das"_s)));
+            test::runProbeTask(taskFor(m_servers->httpsUrl(certificate, u"repo/das"_s)));
         const ProbeReport report = test::reportOf(reports, u"certificate"_s);
         QVERIFY2(report.summary.contains(words), qPrintable(test::textOf(reports)));
         // The servers' client takes it without a word; the test sends no password to such a server.
         QCOMPARE(outcomeOf(reports), u"server passed, certificate warned"_s);
-        QCOMPARE(report.facts.value("sha256"_L1).toString(), m_servers->sha256(certificate));
-        QVERIFY(report.summary.contains(m_servers->sha256(certificate)));
+        QCOMPARE(report.facts.value("sha256"_L1).toString(),
+                 m_servers->sha256Fingerprint(certificate));
+        QVERIFY(report.summary.contains(m_servers->sha256Fingerprint(certificate)));
         QCOMPARE(report.facts.value("failures"_L1).toArray().size(), 1);
         QVERIFY(!report.facts.value("issuer"_L1).toString().isEmpty());
-        QCOMPARE(m_servers->requestCount(certificate), 0);
+        QCOMPARE(m_servers->httpsRequestCount(certificate), 0);
     }
 
     void each_fault_is_reported_within_the_timeout_data()
@@ -343,7 +347,7 @@ private slots:
         QFETCH(const QString, scheme);
         QFETCH(const int, bytes);
         QFETCH(const bool, closes);
-        const test::TruncatingProxy proxy(m_servers->portOf(scheme), bytes, closes);
+        const test::TruncatingProxy proxy(m_servers->portForScheme(scheme), bytes, closes);
         const QString url = u"%1://svn.test:%2/%3repo/das"_s.arg(scheme)
                                 .arg(proxy.port())
                                 .arg(scheme == "svn"_L1 ? QString() : u"svn/"_s);
@@ -361,7 +365,7 @@ private slots:
 
     void cancelled_run_ends_promptly()
     {
-        const test::TruncatingProxy proxy(m_servers->portOf(u"http"_s), 1500, false);
+        const test::TruncatingProxy proxy(m_servers->portForScheme(u"http"_s), 1500, false);
         const ProbeTask task = taskFor(u"http://svn.test:%1/svn/repo/das"_s.arg(proxy.port()));
         QElapsedTimer clock;
         clock.start();
@@ -406,8 +410,9 @@ private slots:
         std::atomic<int> passed = 0;
         for (int i = 0; i < kRuns; ++i) {
             threads.emplace_back([this, i, &passed] {
-                const QString url = i % 2 == 0 ? m_servers->svn(u"repo/das"_s)
-                                               : m_servers->https(SvnServers::Good, u"repo/das"_s);
+                const QString url = i % 2 == 0
+                                        ? m_servers->svnUrl(u"repo/das"_s)
+                                        : m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s);
                 const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
                 passed += test::reportOf(reports, u"commit"_s).status == ProbeStatus::Passed;
             });

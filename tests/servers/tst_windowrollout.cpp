@@ -52,7 +52,7 @@ class TestWindowRollout : public QObject {
     std::array<QTcpServer, kServicePorts.size()> m_services;
     QTemporaryDir m_folder;
     std::list<test::SshServer> m_computers;
-    test::Tree m_before;
+    test::FolderSnapshot m_before;
     std::unique_ptr<test::KeyboardUser> m_typist;
     std::unique_ptr<Dialogs> m_dialogs;
     test::WizardInputValues m_notes;
@@ -66,10 +66,10 @@ class TestWindowRollout : public QObject {
     }
 
     /// All that is in /opt of the computers, but for what a server writes for itself.
-    test::Tree homes() const
+    test::FolderSnapshot homes() const
     {
-        test::Tree tree = test::snapshotTree(path(u"computers"_s));
-        tree.removeIf([](const test::Tree::iterator &entry) {
+        test::FolderSnapshot tree = test::snapshotTree(path(u"computers"_s));
+        tree.removeIf([](const test::FolderSnapshot::iterator &entry) {
             return entry.key().contains("/repository/logs"_L1) ||
                    entry.key().endsWith("/wso2carbon.pid"_L1);
         });
@@ -80,7 +80,7 @@ class TestWindowRollout : public QObject {
     void startComputers()
     {
         QByteArray names = kNames;
-        m_network.setHosts(kNames); // each computer gets a hosts file with these
+        m_network.writeHostsFile(kNames); // each computer gets a hosts file with these
         const QString key = QDir::homePath() + u"/.ssh/id_ed25519"_s;
         QVERIFY(QDir().mkpath(QFileInfo(key).path()));
         test::SshServer::makeKey(key);
@@ -90,20 +90,20 @@ class TestWindowRollout : public QObject {
             const QString pack = home + u'/' + packs.product;
             QVERIFY(QDir().mkpath(QFileInfo(pack).path()));
             QVERIFY(QDir().rename(packs.node(node.id)->home, pack));
-            QVERIFY(test::NetworkSandbox::addAddress(node.ip.toLatin1()));
+            QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
             test::SshServer &computer = m_computers.emplace_back();
             QVERIFY2(computer.start(key + u".pub"_s, {node.ip, home, m_java.home()}),
                      computer.output().constData());
             names += node.ip.toLatin1() + ' ' + node.id.toLatin1() + '\n';
             m_notes.addresses.append(node.ip);
         }
-        m_network.setHosts(names);
+        m_network.writeHostsFile(names);
         m_before = homes();
     }
 
     void startServices()
     {
-        QVERIFY(test::NetworkSandbox::addAddress(m_notes.databaseHost.toLatin1()));
+        QVERIFY(test::NetworkSandbox::addLoopbackAddress(m_notes.databaseHost.toLatin1()));
         for (std::size_t i = 0; i < kServicePorts.size(); ++i)
             QVERIFY(m_services[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
         QVERIFY2(m_mysql.start({u"--bind-address=0.0.0.0"_s}), m_mysql.output().constData());
@@ -126,7 +126,7 @@ private slots:
         QSettings().clear(); // no way to write was ever chosen
         m_dialogs = std::make_unique<Dialogs>(&driver().wizard());
         driver().wizard().setDialogs(*m_dialogs);
-        QVERIFY(m_network.setHome(QDir::homePath()));
+        QVERIFY(m_network.setUserHomeFolder(QDir::homePath()));
         startServices();
         startComputers();
         m_notes.pack = path(u"wso2das-3.0.0.zip"_s);
@@ -161,7 +161,7 @@ private slots:
 
     void logs_confirm_that_all_nodes_joined()
     {
-        m_typist->continueTo(u"verify"_s); // nothing is left for the page between
+        m_typist->advanceToPage(u"verify"_s); // nothing is left for the page between
         const auto verdict = [&] { return driver().find<QLabel>(u"verifyHeadline"_s)->text(); };
         QTRY_COMPARE_WITH_TIMEOUT(verdict(), u"All 7 nodes have joined the cluster"_s, kRollingOut);
         QCOMPARE(driver().find<StateIcon>(u"verifyIcon"_s)->iconName(), u"ok"_s);

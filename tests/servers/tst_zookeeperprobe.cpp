@@ -53,13 +53,13 @@ private slots:
     void initTestCase()
     {
         DAS_NEEDS_ZOOKEEPER();
-        m_port = test::freePort();
+        m_port = test::findFreePort();
         QByteArray lines;
         QList<int> electionPorts;
         for (int id = 1; id <= kMembers; ++id) {
-            electionPorts.append(test::freePort());
+            electionPorts.append(test::findFreePort());
             lines += "server." + QByteArray::number(id) +
-                     "=127.0.0.1:" + QByteArray::number(test::freePort()) + ':' +
+                     "=127.0.0.1:" + QByteArray::number(test::findFreePort()) + ':' +
                      QByteArray::number(electionPorts.last()) + '\n';
         }
         for (int id = 1; id <= kMembers; ++id) {
@@ -164,7 +164,7 @@ private slots:
 
     void standalone_server_fails_as_a_quorum_member()
     {
-        const int port = test::freePort();
+        const int port = test::findFreePort();
         ZooKeeperServer server;
         QVERIFY2(server.start({1, port, {}, 0}), server.output().constData());
         QVERIFY(waitUntil(u"127.0.0.1"_s, ProbeStatus::Passed, port));
@@ -180,7 +180,7 @@ private slots:
 
     void faults_are_reported_within_the_timeout_data()
     {
-        test::addFaultRows({u"ZooKeeper"_s, u"is not a ZooKeeper server: it "_s, u"0.6 s"_s});
+        test::addServerFaultRows({u"ZooKeeper"_s, u"is not a ZooKeeper server: it "_s, u"0.6 s"_s});
     }
     void faults_are_reported_within_the_timeout()
     {

@@ -26,10 +26,10 @@ struct ScriptRun {
 ///
 /// The paths contain quotes, spaces and dollar signs to expose quoting errors.
 struct BundleScriptFixture {
-    static constexpr unsigned kOwnerUid = 1234;
+    static constexpr unsigned kInstallationOwnerUid = 1234;
 
     explicit BundleScriptFixture(const QString &parentFolder = QDir::tempPath(),
-                                 unsigned owner = kOwnerUid)
+                                 unsigned ownerUid = kInstallationOwnerUid)
         : folder(parentFolder + QStringLiteral("/das-setup-test-XXXXXX")),
           home(folder.filePath(QStringLiteral("das's \"home\" $HOME"))),
           bundle(folder.filePath(QStringLiteral("bun'dle  x")))
@@ -44,17 +44,17 @@ struct BundleScriptFixture {
                    "WSO2 Data Analytics Server v3.0.0\r\n");
         createFile(home + u'/' + config, "stock\n", 0640);
         createFile(home + u'/' + launcher, "#!/bin/sh\n", 0755);
-        setOwner(owner);
+        chownInstallationFolder(ownerUid);
         // Allow the owner of the installation folder to enter the temporary folder above it.
         ::chmod(qPrintable(folder.path()), 0755);
-        unpack();
+        regenerateBundle();
     }
 
     /// Changes the owner of the installation folder recursively. Aborts unless the test runs as
     /// root.
-    void setOwner(unsigned owner) const
+    void chownInstallationFolder(unsigned ownerUid) const
     {
-        const QString user = QString::number(owner);
+        const QString user = QString::number(ownerUid);
         if (QProcess::execute(QStringLiteral("chown"),
                               {QStringLiteral("-hR"), user + u':' + user, home}) != 0)
             qFatal("these tests need root");
@@ -69,7 +69,7 @@ struct BundleScriptFixture {
     }
 
     /// Recreates the bundle folder with the scripts and files that install this fixture's changes.
-    void unpack() const
+    void regenerateBundle() const
     {
         QDir(bundle).removeRecursively();
         const ProductProfile &profile = *profileById(QStringLiteral("wso2das-3.0.0"));
@@ -80,7 +80,7 @@ struct BundleScriptFixture {
     /// Runs one of the bundle's scripts in `shell`. A non-empty `searchPath` replaces PATH.
     /// `childProcessModifier` is called in the child process before the shell starts.
     ScriptRun run(const QStringList &shell, const QString &script, const QStringList &options = {},
-                  const QString &path = {},
+                  const QString &searchPath = {},
                   const std::function<void()> &childProcessModifier = {}) const
     {
         QProcess process;
@@ -88,15 +88,16 @@ struct BundleScriptFixture {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         // The script restarts itself with "sh" to switch to another user. Put a wrapper named "sh"
         // in PATH, so that the restarted script also runs in the shell under test.
-        const qsizetype shellIndex =
+        const qsizetype shellProgramIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
         createFile(folder.filePath(QStringLiteral("shell/sh")),
-                   "#!/bin/dash\nexec " + shell.mid(shellIndex).join(u' ').toUtf8() + " \"$@\"\n",
+                   "#!/bin/dash\nexec " + shell.mid(shellProgramIndex).join(u' ').toUtf8() +
+                       " \"$@\"\n",
                    0755);
         environment.insert(QStringLiteral("PATH"),
-                           path.isEmpty() ? folder.filePath(QStringLiteral("shell:")) +
-                                                environment.value(QStringLiteral("PATH"))
-                                          : path);
+                           searchPath.isEmpty() ? folder.filePath(QStringLiteral("shell:")) +
+                                                      environment.value(QStringLiteral("PATH"))
+                                                : searchPath);
         process.setProcessEnvironment(environment);
         process.setChildProcessModifier(childProcessModifier);
         process.start(shell.first(),

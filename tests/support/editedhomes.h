@@ -54,13 +54,13 @@ inline const Secrets kInstalledPasswords{
     {kSvnPasswordName, QStringLiteral("svn-secret")}};
 
 /// In-memory installation folders for all nodes of a plan, configured according to the plan.
-struct Homes {
+struct InMemoryHomes {
     /// Creates a simulated installation folder for each node of `clusterPlan`. Give each distinct
-    /// plan its own `variantName`, because the name is part of the cache key for the generated
+    /// plan its own `planCacheKey`, because the name is part of the cache key for the generated
     /// files.
-    explicit Homes(const ClusterPlan &clusterPlan, const QString &variantName = {})
+    explicit InMemoryHomes(const ClusterPlan &clusterPlan, const QString &planCacheKey = {})
         : plan(clusterPlan),
-          name(variantName),
+          name(planCacheKey),
           pack(clusterPlan.product)
     {
         opened.profile = profileById(plan.product);
@@ -95,12 +95,12 @@ struct Homes {
     {
         for (qsizetype node = 0; node < edited.size(); ++node) {
             const QString text = QString::fromLatin1(bytes(node, path));
-            const QString changedText = QString(text).replace(
+            const QString textAfterReplacement = QString(text).replace(
                 QRegularExpression(pattern),
                 QString(replacement).replace(QStringLiteral("%n"), QString::number(node + 1)));
-            if (changedText == text)
+            if (textAfterReplacement == text)
                 qFatal("%s has no %s", qPrintable(path), qPrintable(pattern));
-            edited[node]->files.insert(path, changedText.toLatin1());
+            edited[node]->files.insert(path, textAfterReplacement.toLatin1());
         }
     }
 
@@ -114,8 +114,8 @@ struct Homes {
     /// result is cached.
     QMap<QString, QByteArray> configuredFiles(const NodePlan &node) const
     {
-        static QMap<QString, QMap<QString, QByteArray>> filesByNodeCache;
-        QMap<QString, QByteArray> &files = filesByNodeCache[name + plan.product + u'/' + node.id];
+        static QMap<QString, QMap<QString, QByteArray>> filesByPlanAndNode;
+        QMap<QString, QByteArray> &files = filesByPlanAndNode[name + plan.product + u'/' + node.id];
         if (!files.isEmpty())
             return files;
         const auto changes = computeChanges(*opened.profile, plan, node, kInstalledPasswords, pack);

@@ -19,7 +19,7 @@ bool isSingleValueEdit(EditVerb verb)
 }
 
 /// Converts a character offset in the text to a byte offset in the encoded file.
-qsizetype byteOffset(const SourceText &source, qsizetype offset)
+qsizetype characterToByteOffset(const SourceText &source, qsizetype offset)
 {
     return source.withEdits({{{offset, source.text().size()}, {}}})->bytes().size();
 }
@@ -36,10 +36,10 @@ bool areUneditedBytesUnchanged(const SourceText &source, const SourceText &edite
     qsizetype unchangedSpanStart = 0;
     qsizetype offsetDelta = 0; // The number of characters by which earlier edits shifted the text.
     for (const TextEdit &edit : std::as_const(edits)) {
-        const qsizetype begin = byteOffset(source, unchangedSpanStart);
-        const qsizetype size = byteOffset(source, edit.span.begin) - begin;
+        const qsizetype begin = characterToByteOffset(source, unchangedSpanStart);
+        const qsizetype size = characterToByteOffset(source, edit.span.begin) - begin;
         if (before.mid(begin, size) !=
-            after.mid(byteOffset(edited, unchangedSpanStart + offsetDelta), size))
+            after.mid(characterToByteOffset(edited, unchangedSpanStart + offsetDelta), size))
             return false;
         unchangedSpanStart = edit.span.end;
         offsetDelta += edit.replacement.size() - (edit.span.end - edit.span.begin);
@@ -97,7 +97,7 @@ QStringList valuesExceptTarget(DocumentKind kind, const SourceText &source, cons
 }
 
 /// Refers to an element of an XML file or XML fragment.
-struct XmlElementRef {
+struct IndexedXmlElement {
     const XmlIndex &index;
     int id;
 
@@ -106,7 +106,7 @@ struct XmlElementRef {
 
 /// Returns whether the XML element `actual` matches `expected`. Additional attributes and children
 /// in `actual` are allowed.
-bool matchesElement(const XmlElementRef &actual, const XmlElementRef &expected)
+bool matchesElement(const IndexedXmlElement &actual, const IndexedXmlElement &expected)
 {
     const XmlElement &element = expected.value();
     const bool isTextOnlyElement = element.children.isEmpty() && !element.text.trimmed().isEmpty();
@@ -127,7 +127,7 @@ bool matchesElement(const XmlElementRef &actual, const XmlElementRef &expected)
 
 /// Returns whether the edited document contains the XML elements that the operation `op` should
 /// have written.
-bool containsFragments(const SourceText &edited, const EditOp &op)
+bool containsWrittenElements(const SourceText &edited, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(edited);
@@ -177,7 +177,7 @@ QString violatedInvariant(DocumentKind kind, const SourceText &source, const Sou
     if (kind == DocumentKind::Xml && !isIndexConsistent(edited, *decoded))
         return u"the elements of the result are not where they are thought to be"_s;
     if (!(isSingleValueEdit(op.verb) ? canReadValueBack(kind, edited, op)
-                                     : containsFragments(edited, op)))
+                                     : containsWrittenElements(edited, op)))
         return u"what was set is not read back"_s;
     if (!isIdempotent(kind, edited, op))
         return u"a second time changes again"_s;
@@ -188,7 +188,7 @@ QString violatedInvariant(DocumentKind kind, const SourceText &source, const Sou
 
 } // namespace
 
-CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
+EditVerification applyAndVerifyEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     const Result<QList<TextEdit>> edits = planEdit(kind, source, op);
     if (!edits)
@@ -203,7 +203,7 @@ CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditO
 
 XmlPath xmlPathToElement(const XmlIndex &index, int id)
 {
-    const auto canBeQuoted = [](const QString &value) {
+    const auto fitsInXPathQuotes = [](const QString &value) {
         return !value.contains(u'\'') || !value.contains(u'"');
     };
     XmlPath path;
@@ -211,13 +211,14 @@ XmlPath xmlPathToElement(const XmlIndex &index, int id)
         const XmlElement &element = index.element(ancestor);
         XmlStep step{element.name, {}};
         for (const XmlAttribute &attribute : element.attributes) {
-            if (canBeQuoted(attribute.value) && ancestor != id)
+            if (fitsInXPathQuotes(attribute.value) && ancestor != id)
                 step.predicates.append(
                     {XmlPredicate::Subject::Attribute, attribute.name, attribute.value});
         }
         for (const int child : element.children) {
             const XmlElement &childElement = index.element(child);
-            if (child != id && childElement.children.isEmpty() && canBeQuoted(childElement.text))
+            if (child != id && childElement.children.isEmpty() &&
+                fitsInXPathQuotes(childElement.text))
                 step.predicates.append(
                     {XmlPredicate::Subject::Child, childElement.name, childElement.text});
         }

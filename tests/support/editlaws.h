@@ -7,8 +7,9 @@
 
 namespace das::test {
 
-/// The result of editing a configuration file and then verifying the edit with checkedEdit().
-struct CheckedEdit {
+/// The result of editing a configuration file and then verifying the edit with
+/// applyAndVerifyEdit().
+struct EditVerification {
     Result<SourceText> edited; ///< The edited text, or the error if the edit was rejected.
     QString violatedInvariant; ///< Describes the violated invariant; empty if all invariants hold.
 };
@@ -18,7 +19,7 @@ struct CheckedEdit {
 /// - The new value can be read back, and all other values are unchanged.
 /// - Converting the result to bytes and reading it again yields the same text and XML structure.
 /// - Applying the operation a second time changes nothing.
-CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
+EditVerification applyAndVerifyEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
 /// Returns an XPath-like path to the element `id`. Predicates such as [@name='x'] distinguish the
 /// element from its siblings.

@@ -117,7 +117,7 @@ void fillFileStatus(wire::FileStatus &status, const char *name, bool isFolder)
     status.set_accessed(1'450'000'000'000);
 }
 
-QByteArray listingReply(const QByteArray &request)
+QByteArray serializedListingReply(const QByteArray &request)
 {
     wire::PathRequest path;
     wire::ListingReply reply;
@@ -131,13 +131,14 @@ QByteArray listingReply(const QByteArray &request)
     return serialize(reply);
 }
 
-QByteArray fileStatusReply(const QByteArray &request, const FakeNameNode::Setup &setup)
+QByteArray serializedFileStatusReply(const QByteArray &request,
+                                     const FakeNameNode::Configuration &setup)
 {
     wire::PathRequest path;
     wire::FileStatusReply reply;
-    const bool isParsed = path.ParseFromString(request.toStdString());
+    const bool isRequestParsed = path.ParseFromString(request.toStdString());
     const bool isFolder = path.path() == "/" || (path.path() == "/_data" && setup.hasDataFolder);
-    if (isParsed && (isFolder || path.path() == "/readme.txt"))
+    if (isRequestParsed && (isFolder || path.path() == "/readme.txt"))
         fillFileStatus(*reply.mutable_file(), "", isFolder);
     if (isFolder)
         reply.mutable_file()->mutable_permission()->set_mode(setup.mode);
@@ -146,16 +147,16 @@ QByteArray fileStatusReply(const QByteArray &request, const FakeNameNode::Setup 
 
 } // namespace
 
-FakeNameNode::FakeNameNode(Setup setup) : m_setup(std::move(setup))
+FakeNameNode::FakeNameNode(Configuration setup) : m_setup(std::move(setup))
 {
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
+    socklen_t addressSize = sizeof address;
     m_listeningSocket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (::bind(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), size) != 0 ||
+    if (::bind(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), addressSize) != 0 ||
         ::listen(m_listeningSocket, 16) != 0 ||
-        ::getsockname(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), &size) != 0)
+        ::getsockname(m_listeningSocket, reinterpret_cast<sockaddr *>(&address), &addressSize) != 0)
         qFatal("cannot listen on 127.0.0.1");
     m_port = ntohs(address.sin_port);
     m_thread = std::thread([this] { serve(); });
@@ -200,7 +201,7 @@ void FakeNameNode::serve()
 
 void FakeNameNode::handleConnection(int connection)
 {
-    if (m_setup.state == State::HttpServer) {
+    if (m_setup.state == ServerMode::HttpServer) {
         QByteArray line;
         while (!line.endsWith('\n')) {
             const QByteArray nextByte = receive(connection, 1, m_isStopping);
@@ -230,7 +231,7 @@ bool FakeNameNode::acceptHandshake(int connection)
     if (!handshake.startsWith("hrpc"))
         return false;
     const QByteArray version = QByteArray::number(handshake.at(4));
-    if (m_setup.state == State::HadoopVersion1) {
+    if (m_setup.state == ServerMode::HadoopVersion1) {
         // Send an error in Hadoop 1's format: call ID, status, exception class and message.
         const QByteArray exception("org.apache.hadoop.ipc.RPC$VersionMismatch");
         const QByteArray message =
@@ -247,7 +248,7 @@ bool FakeNameNode::acceptHandshake(int connection)
                         version.toStdString());
         return false;
     }
-    if (m_setup.state == State::KerberosOnly && handshake.at(6) == 0) {
+    if (m_setup.state == ServerMode::KerberosOnly && handshake.at(6) == 0) {
         sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kUnauthorizedErrorCode,
                     "org.apache.hadoop.security.AccessControlException",
                     "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]");
@@ -267,10 +268,10 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
         return false;
     if (header.call_id() == kConnectionContextCallId) {
         das::wire::RpcConnectionContext context;
-        const bool isValid = context.ParseFromString(bytes) && !context.protocol().empty();
+        const bool isContextValid = context.ParseFromString(bytes) && !context.protocol().empty();
         const std::lock_guard lock(m_mutex);
         m_lastClientUser = QByteArray::fromStdString(context.user().effective_user());
-        return isValid;
+        return isContextValid;
     }
     das::wire::RpcMethod method;
     std::string request;
@@ -281,7 +282,7 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
         const std::lock_guard lock(m_mutex);
         m_calledMethodNames.append(name);
     }
-    if (m_setup.state == State::NonNameNodeService)
+    if (m_setup.state == ServerMode::NonNameNodeService)
         return sendFailure(connection, header.call_id(), kRpcStatusFatal, kNoSuchProtocolErrorCode,
                            "org.apache.hadoop.ipc.RpcNoSuchProtocolException",
                            "Unknown protocol: " + method.protocol());
@@ -315,7 +316,7 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
 {
     constexpr int kHaStateActive = 1;
     constexpr int kHaStateStandby = 2;
-    if (m_setup.state == State::Starting)
+    if (m_setup.state == ServerMode::Starting)
         exception = "org.apache.hadoop.ipc.RetriableException";
     if (method == "setSafeMode") {
         das::wire::SafeModeRequest safeModeRequest;
@@ -328,17 +329,17 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
     }
     if (method == "getServiceStatus") {
         das::wire::ServiceStatus status;
-        status.set_state(m_setup.state == State::Standby ? kHaStateStandby : kHaStateActive);
+        status.set_state(m_setup.state == ServerMode::Standby ? kHaStateStandby : kHaStateActive);
         return serialize(status);
     }
     if (method == "versionRequest") {
         das::wire::VersionReply reply;
         reply.mutable_info()->set_software_version(m_setup.version.toStdString());
-        if (!m_setup.allowsVersionRequest)
+        if (!m_setup.allowsHadoopVersionQuery)
             exception = "org.apache.hadoop.security.AccessControlException";
         return serialize(reply);
     }
-    if (m_setup.state == State::Standby)
+    if (m_setup.state == ServerMode::Standby)
         exception = "org.apache.hadoop.ipc.StandbyException";
     if (method == "getFsStats")
         return statsReply();
@@ -352,9 +353,9 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
         return serialize(reply);
     }
     if (method == "getFileInfo")
-        return fileStatusReply(request, m_setup);
+        return serializedFileStatusReply(request, m_setup);
     if (method == "getListing")
-        return listingReply(request);
+        return serializedListingReply(request);
     if (method != "renewLease")
         exception = "org.apache.hadoop.ipc.RpcNoSuchMethodException";
     return {};

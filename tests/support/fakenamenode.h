@@ -13,7 +13,7 @@ namespace das::test {
 /// A fake HDFS NameNode for connection tests. It implements a small part of Hadoop's RPC protocol.
 class FakeNameNode {
 public:
-    enum class State : quint8 {
+    enum class ServerMode : quint8 {
         Active,
         Standby,
         Starting,           ///< Calls fail with a RetriableException.
@@ -22,11 +22,11 @@ public:
         NonNameNodeService, ///< The server is a Hadoop service other than a NameNode.
         HttpServer          ///< The server acts as a web server and waits for an HTTP request line.
     };
-    struct Setup {
-        State state = State::Active;
+    struct Configuration {
+        ServerMode state = ServerMode::Active;
         bool isInSafeMode = false;
         /// Whether clients may query the Hadoop version. Real servers deny this to ordinary users.
-        bool allowsVersionRequest = true;
+        bool allowsHadoopVersionQuery = true;
         QByteArray version = "2.7.1";
         quint64 capacityBytes = 1000;
         quint64 usedBytes = 300;
@@ -36,7 +36,7 @@ public:
         quint32 mode = 0777;       ///< The Unix permission bits of the folders "/_data" and "/".
     };
 
-    explicit FakeNameNode(Setup setup);
+    explicit FakeNameNode(Configuration setup);
     ~FakeNameNode();
     FakeNameNode(const FakeNameNode &) = delete;
     FakeNameNode &operator=(const FakeNameNode &) = delete;
@@ -56,7 +56,7 @@ private:
                              QByteArray &exception);
     QByteArray statsReply() const;
 
-    Setup m_setup;
+    Configuration m_setup;
     int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;

@@ -16,13 +16,13 @@ int faultAtCallNumber = 0;
 int callCount = 0;
 bool hasUnsyncedWrite = false; ///< Whether a file was written since the last syncfs().
 bool hasUnsyncedRename = false;
-int unsyncedRenameCount = 0;
+int renamesAfterUnsyncedWrite = 0;
 
-enum class RequiredResource { DiskSpace, Nothing };
+enum class CallRequirement { DiskSpace, Nothing };
 
 /// Counts an intercepted file system call. Returns false and sets errno if the call must fail
 /// because of the injected fault.
-bool mayCallProceed(RequiredResource resource)
+bool countAndPermitCall(CallRequirement requirement)
 {
     using das::test::InjectedFault;
     ++callCount;
@@ -36,7 +36,7 @@ bool mayCallProceed(RequiredResource resource)
         return false;
     case InjectedFault::NoSpace:
         errno = ENOSPC;
-        return resource == RequiredResource::Nothing;
+        return requirement == CallRequirement::Nothing;
     case InjectedFault::Fail:
         break;
     }
@@ -54,11 +54,11 @@ Function findLibcFunction(const char *name, Function)
 
 namespace das::test {
 
-void setFaultPoint(InjectedFault fault, int callNumber)
+void injectFaultAtCall(InjectedFault fault, int callNumber)
 {
     injectedFault = fault;
     faultAtCallNumber = callNumber;
-    callCount = unsyncedRenameCount = 0;
+    callCount = renamesAfterUnsyncedWrite = 0;
     hasUnsyncedWrite = hasUnsyncedRename = false;
 }
 
@@ -69,7 +69,7 @@ int fileSystemCallCount()
 
 int crashUnsafeRenameCount()
 {
-    return unsyncedRenameCount + int(hasUnsyncedRename);
+    return renamesAfterUnsyncedWrite + int(hasUnsyncedRename);
 }
 
 } // namespace das::test
@@ -81,7 +81,7 @@ ssize_t write(int fileDescriptor, const void *bytes, size_t size)
     static const auto libcFunction = findLibcFunction("write", &write);
     hasUnsyncedWrite = hasUnsyncedWrite || fileDescriptor > STDERR_FILENO;
     // Writes to standard output and standard error do not count as file system changes.
-    return fileDescriptor <= STDERR_FILENO || mayCallProceed(RequiredResource::DiskSpace)
+    return fileDescriptor <= STDERR_FILENO || countAndPermitCall(CallRequirement::DiskSpace)
                ? libcFunction(fileDescriptor, bytes, size)
                : -1;
 }
@@ -89,53 +89,53 @@ ssize_t write(int fileDescriptor, const void *bytes, size_t size)
 int rename(const char *from, const char *to) noexcept
 {
     static const auto libcFunction = findLibcFunction("rename", &rename);
-    unsyncedRenameCount += int(hasUnsyncedWrite);
+    renamesAfterUnsyncedWrite += int(hasUnsyncedWrite);
     hasUnsyncedRename = true;
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(from, to) : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(from, to) : -1;
 }
 
 int unlink(const char *path) noexcept
 {
     static const auto libcFunction = findLibcFunction("unlink", &unlink);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(path) : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(path) : -1;
 }
 
 int rmdir(const char *path) noexcept
 {
     static const auto libcFunction = findLibcFunction("rmdir", &rmdir);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(path) : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(path) : -1;
 }
 
 int mkdir(const char *path, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("mkdir", &mkdir);
-    return mayCallProceed(RequiredResource::DiskSpace) ? libcFunction(path, mode) : -1;
+    return countAndPermitCall(CallRequirement::DiskSpace) ? libcFunction(path, mode) : -1;
 }
 
 int syncfs(int fileDescriptor) noexcept
 {
     static const auto libcFunction = findLibcFunction("syncfs", &syncfs);
     hasUnsyncedWrite = hasUnsyncedRename = false;
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor) : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor) : -1;
 }
 
 int fchmod(int fileDescriptor, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchmod", &fchmod);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, mode) : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor, mode) : -1;
 }
 
 int fchown(int fileDescriptor, uid_t owner, gid_t group) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchown", &fchown);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, owner, group)
-                                                     : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor, owner, group)
+                                                        : -1;
 }
 
 int futimens(int fileDescriptor, const struct timespec times[2]) noexcept
 {
     static const auto libcFunction = findLibcFunction("futimens", &futimens);
-    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, times) : -1;
+    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor, times) : -1;
 }
 
 int open(const char *path, int flags, ...)
@@ -146,7 +146,7 @@ int open(const char *path, int flags, ...)
     va_end(arguments);
     static const auto libcFunction = findLibcFunction("open", &open);
     const bool createsFile = (flags & O_CREAT) != 0;
-    return !createsFile || mayCallProceed(RequiredResource::DiskSpace)
+    return !createsFile || countAndPermitCall(CallRequirement::DiskSpace)
                ? libcFunction(path, flags, mode)
                : -1;
 }

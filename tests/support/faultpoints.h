@@ -15,8 +15,8 @@ enum class InjectedFault {
 };
 
 /// Injects `fault` into file system call number `callNumber`, where 1 is the next call.
-void setFaultPoint(InjectedFault fault, int callNumber);
-/// Returns the number of file system calls since setFaultPoint().
+void injectFaultAtCall(InjectedFault fault, int callNumber);
+/// Returns the number of file system calls since injectFaultAtCall().
 int fileSystemCallCount();
 /// Returns the number of rename() calls that a power failure could corrupt or undo. This counts
 /// each rename that followed unsynced writes, plus one if the last rename is not yet synced to

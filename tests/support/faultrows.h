@@ -6,7 +6,7 @@
 
 namespace das::test {
 
-/// The protocol-specific parts of the error messages that addFaultRows() expects.
+/// The protocol-specific parts of the error messages that addServerFaultRows() expects.
 struct ExpectedFaultTexts {
     QString protocol;            ///< The protocol name in the handshake error, such as "ZooKeeper".
     QString garbageErrorMessage; ///< The expected message when the server sends random bytes.
@@ -15,7 +15,7 @@ struct ExpectedFaultTexts {
 
 /// Adds a Qt Test data row for each way in which a FaultServer can misbehave. Each row holds the
 /// fault (column "fault") and a substring of the expected error message (column "words").
-inline void addFaultRows(const ExpectedFaultTexts &expectedTexts)
+inline void addServerFaultRows(const ExpectedFaultTexts &expectedTexts)
 {
     QTest::addColumn<Fault>("fault");
     QTest::addColumn<QString>("words");

@@ -53,9 +53,9 @@ bool sendAll(int connection, const QByteArray &bytes)
 
 } // namespace
 
-FaultServer::FaultServer(Fault fault, QByteArray bytes)
+FaultServer::FaultServer(Fault fault, QByteArray normalResponse)
     : m_fault(fault),
-      m_responseBytes(std::move(bytes))
+      m_normalResponse(std::move(normalResponse))
 {
     sockaddr_in address = loopbackAddress(0);
     m_listeningSocket = listenOn(address, fault == Fault::Filtered ? 0 : 64);
@@ -84,7 +84,7 @@ FaultServer::~FaultServer()
     m_isStopping = true;
     if (m_thread.joinable())
         m_thread.join();
-    for (const int connection : std::as_const(m_backlogSockets))
+    for (const int connection : std::as_const(m_queueFillingSockets))
         ::close(connection);
     if (m_listeningSocket >= 0)
         ::close(m_listeningSocket);
@@ -97,7 +97,7 @@ void FaultServer::fillBacklog()
         const int connection = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
         sockaddr_in address = loopbackAddress(m_port);
         ::connect(connection, reinterpret_cast<sockaddr *>(&address), sizeof address);
-        m_backlogSockets.append(connection);
+        m_queueFillingSockets.append(connection);
     }
 }
 
@@ -131,7 +131,7 @@ void FaultServer::handleConnection(int connection)
         discardInputWhileConnected(connection, 200);
         return;
     }
-    if (m_fault == Fault::None && !sendAll(connection, m_responseBytes))
+    if (m_fault == Fault::None && !sendAll(connection, m_normalResponse))
         return;
     qint64 remainingBytes = 100 * 1024 * 1024;
     for (qsizetype i = 0; !m_isStopping && remainingBytes > 0; ++i) {
@@ -148,14 +148,14 @@ void FaultServer::handleConnection(int connection)
             continue;
         }
         if (m_fault == Fault::Slow &&
-            !sendAll(connection, m_responseBytes.mid(i % m_responseBytes.size(), 1)))
+            !sendAll(connection, m_normalResponse.mid(i % m_normalResponse.size(), 1)))
             return;
         if (!discardInputWhileConnected(connection, 100))
             return;
     }
 }
 
-int freePort()
+int findFreePort()
 {
     sockaddr_in address = loopbackAddress(0);
     ::close(listenOn(address, 1));

@@ -25,7 +25,7 @@ class FaultServer {
 public:
     /// Creates a server that simulates `fault`. The server sends `normalResponse` at once for
     /// Fault::None, and byte by byte for Fault::Slow.
-    explicit FaultServer(Fault fault, QByteArray bytes = "slow ");
+    explicit FaultServer(Fault fault, QByteArray normalResponse = "slow ");
     ~FaultServer();
     FaultServer(const FaultServer &) = delete;
     FaultServer &operator=(const FaultServer &) = delete;
@@ -40,16 +40,16 @@ private:
     void handleConnection(int connection);
 
     Fault m_fault;
-    QByteArray m_responseBytes;
+    QByteArray m_normalResponse;
     int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<int> m_acceptedConnectionCount = 0;
     std::atomic<bool> m_isStopping = false;
-    QList<int> m_backlogSockets;
+    QList<int> m_queueFillingSockets;
     std::thread m_thread;
 };
 
 /// Returns a port on 127.0.0.1 that is currently unused.
-int freePort();
+int findFreePort();
 
 } // namespace das::test

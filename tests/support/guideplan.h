@@ -6,9 +6,9 @@ namespace das::test {
 
 /// Returns the sample plan with installation folders as in WSO2's guide: /home/NODE/PRODUCT. When a
 /// test imports these folders, each node gets its name from the NODE part of the path.
-inline ClusterPlan samplePlanWithGuidePaths(Pattern pattern, const QString &productId)
+inline ClusterPlan samplePlanWithGuidePaths(Pattern clusterPattern, const QString &productId)
 {
-    ClusterPlan plan = samplePlan(pattern, productId);
+    ClusterPlan plan = samplePlan(clusterPattern, productId);
     for (NodePlan &node : plan.nodes)
         node.home = QStringLiteral("/home/%1/%2").arg(node.id, productId);
     return plan;

@@ -5,7 +5,7 @@
 namespace das::test {
 
 /// Encodes `number` as a protobuf varint.
-inline QByteArray varint(quint64 number)
+inline QByteArray encodeVarint(quint64 number)
 {
     QByteArray bytes;
     for (; number > 0x7f; number >>= 7)
@@ -14,15 +14,16 @@ inline QByteArray varint(quint64 number)
 }
 
 /// Encodes a length-delimited protobuf field: bytes, a string or a nested message.
-inline QByteArray protobufBytesField(int number, const QByteArray &content)
+inline QByteArray protobufBytesField(int fieldNumber, const QByteArray &content)
 {
-    return varint(quint64(number) << 3 | 2) + varint(quint64(content.size())) + content;
+    return encodeVarint(quint64(fieldNumber) << 3 | 2) + encodeVarint(quint64(content.size())) +
+           content;
 }
 
 /// Encodes a protobuf varint field.
-inline QByteArray protobufVarintField(int number, quint64 value)
+inline QByteArray protobufVarintField(int fieldNumber, quint64 value)
 {
-    return varint(quint64(number) << 3) + varint(value);
+    return encodeVarint(quint64(fieldNumber) << 3) + encodeVarint(value);
 }
 
 /// Prefixes `content` with HBase's znode header: a magic byte and the ID of the writing process.
@@ -38,10 +39,10 @@ inline constexpr quint64 kServerStartTimeMs = 1'450'000'000'000;
 /// Returns znode contents that name an HBase server. The znodes /hbase/master and
 /// /hbase/meta-region-server both use this format.
 inline QByteArray masterZnodeData(const QByteArray &host, int port,
-                                  quint64 startCode = kServerStartTimeMs)
+                                  quint64 startTimeMs = kServerStartTimeMs)
 {
     const QByteArray server = protobufBytesField(1, host) + protobufVarintField(2, quint64(port)) +
-                              protobufVarintField(3, startCode);
+                              protobufVarintField(3, startTimeMs);
     return znodeData("PBUF" + protobufBytesField(1, server) + protobufVarintField(2, 0) +
                      protobufVarintField(3, 16010));
 }
@@ -56,15 +57,16 @@ inline QByteArray regionServerZnodeData(const QByteArray &version)
     return znodeData("PBUF" + protobufVarintField(1, 16030) + versionField);
 }
 
-/// Returns an HBase server's response to the first RPC call. A non-empty `exception` is the name of
-/// the Java exception with which the call fails.
-inline QByteArray hbaseRpcResponse(const QByteArray &exception = {})
+/// Returns an HBase server's response to the first RPC call. A non-empty `exceptionClassName` is
+/// the name of the Java exception with which the call fails.
+inline QByteArray hbaseRpcResponse(const QByteArray &exceptionClassName = {})
 {
-    const QByteArray exceptionField = exception.isEmpty()
-                                          ? QByteArray()
-                                          : protobufBytesField(2, protobufBytesField(1, exception));
+    const QByteArray exceptionField =
+        exceptionClassName.isEmpty()
+            ? QByteArray()
+            : protobufBytesField(2, protobufBytesField(1, exceptionClassName));
     const QByteArray header = protobufVarintField(1, 0) + exceptionField;
-    const QByteArray frame = varint(quint64(header.size())) + header + char(0);
+    const QByteArray frame = encodeVarint(quint64(header.size())) + header + char(0);
     return QByteArray(3, '\0') + char(frame.size()) + frame;
 }
 

@@ -10,13 +10,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void setClientJar(ClusterPlan &plan, const QString &value)
+void setClientJar(ClusterPlan &plan, const QString &jarPath)
 {
-    plan.deploymentSync.clientJars.first() = value;
+    plan.deploymentSync.clientJars.first() = jarPath;
 }
 
 template <QString NodePlan::*key>
-void setOnOneNodePerRole(ClusterPlan &plan, const QString &value)
+void setNodeFieldPerRole(ClusterPlan &plan, const QString &value)
 {
     const QString autoCommitNodeId = plan.deploymentSync.autoCommitNode;
     for (const Role role : allRoles()) {
@@ -85,9 +85,9 @@ const QList<HostileValue> &hostileValues()
     return values;
 }
 
-const QList<HostileField> &hostileFields()
+const QList<PlanTextField> &planTextFields()
 {
-    static const QList<HostileField> fields{
+    static const QList<PlanTextField> fields{
         {"connections/main/host",
          [](ClusterPlan &plan, const QString &value) { plan.connection().host = value; },
          {},
@@ -176,32 +176,33 @@ const QList<HostileField> &hostileFields()
          [](ClusterPlan &plan, const QString &value) { plan.spark.symbolicLink = value; },
          u"/home/"_s,
          {}},
-        {"nodes/0/id", setOnOneNodePerRole<&NodePlan::id>, {}, {}},
-        {"nodes/0/ip", setOnOneNodePerRole<&NodePlan::ip>, {}, {}},
-        {"nodes/0/hostName", setOnOneNodePerRole<&NodePlan::hostName>, {}, {}},
-        {"nodes/0/managementHostName", setOnOneNodePerRole<&NodePlan::managementHostName>, {}, {}},
-        {"nodes/0/database", setOnOneNodePerRole<&NodePlan::database>, {}, {}},
-        {"nodes/0/home", setOnOneNodePerRole<&NodePlan::home>, u"/home/"_s, {}},
+        {"nodes/0/id", setNodeFieldPerRole<&NodePlan::id>, {}, {}},
+        {"nodes/0/ip", setNodeFieldPerRole<&NodePlan::ip>, {}, {}},
+        {"nodes/0/hostName", setNodeFieldPerRole<&NodePlan::hostName>, {}, {}},
+        {"nodes/0/managementHostName", setNodeFieldPerRole<&NodePlan::managementHostName>, {}, {}},
+        {"nodes/0/database", setNodeFieldPerRole<&NodePlan::database>, {}, {}},
+        {"nodes/0/home", setNodeFieldPerRole<&NodePlan::home>, u"/home/"_s, {}},
     };
     return fields;
 }
 
-ClusterPlan hostilePlan(const HostileField &field, const QString &value, const QString &folder)
+ClusterPlan samplePlanWithValue(const PlanTextField &field, const QString &value,
+                                const QString &folder)
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
     plan.deploymentSync.clientJars = {u"svnkit.jar"_s, u"trilead.jar"_s};
-    field.set(plan, field.prefix + value + field.suffix);
-    const auto createJar = [&folder](QString &jar) {
+    field.set(plan, field.requiredPrefix + value + field.requiredSuffix);
+    const auto makeAbsoluteAndCreate = [&folder](QString &jar) {
         jar = folder + u'/' + jar;
         // Create the file only if it is directly in `folder`, so that a test value such as
         // "../../x" cannot write elsewhere.
         if (jar.count(u'/') == folder.count(u'/') + 1)
             static_cast<void>(writeFile(jar, "PK", kPublicFileMode));
     };
-    createJar(plan.connection().driverJar);
+    makeAbsoluteAndCreate(plan.connection().driverJar);
     for (QString &jar : plan.deploymentSync.clientJars)
-        createJar(jar);
+        makeAbsoluteAndCreate(jar);
     return plan;
 }
 

@@ -17,19 +17,20 @@ struct HostileValue {
 };
 const QList<HostileValue> &hostileValues();
 
-/// A text field of the plan that tests fill with special characters. `prefix` and `suffix` are
-/// added to the test value so that the field passes validation.
-struct HostileField {
+/// A text field of the plan that tests fill with special characters. `requiredPrefix` and
+/// `requiredSuffix` are added to the test value so that the field passes validation.
+struct PlanTextField {
     /// Identifies the field in validation results (see Issue::where).
     const char *where;
     void (*set)(ClusterPlan &plan, const QString &value);
-    QString prefix;
-    QString suffix;
+    QString requiredPrefix;
+    QString requiredSuffix;
 };
-const QList<HostileField> &hostileFields();
+const QList<PlanTextField> &planTextFields();
 
 /// Returns a complete sample plan in which `field` contains `value`. Creates the plan's jar files
 /// in `folder`.
-ClusterPlan hostilePlan(const HostileField &field, const QString &value, const QString &folder);
+ClusterPlan samplePlanWithValue(const PlanTextField &field, const QString &value,
+                                const QString &folder);
 
 } // namespace das::test

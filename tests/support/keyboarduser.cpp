@@ -15,25 +15,25 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
 {
     const QList<std::function<void()>> steps{
 
-        [&] { enter(inputValues.pack); },
-        [&] { continueTo(u"databases"_s); },
-        [&] { enter(inputValues.databaseHost); },
+        [&] { replaceFocusedText(inputValues.pack); },
+        [&] { advanceToPage(u"databases"_s); },
+        [&] { replaceFocusedText(inputValues.databaseHost); },
         [&] { tabTo(u"mysqlPasswordEdit"_s); },
-        [&] { enter(inputValues.databasePassword); },
-        [&] { continueTo(u"event-store"_s); },
-        [&] { paste(inputValues.hostsLines); },
-        [&] { continueTo(u"nodes"_s); },
+        [&] { replaceFocusedText(inputValues.databasePassword); },
+        [&] { advanceToPage(u"event-store"_s); },
+        [&] { paste(inputValues.hbaseHostsEntries); },
+        [&] { advanceToPage(u"nodes"_s); },
         [&] { paste(inputValues.addresses.join(u'\n')); },
         [&] { m_user.press(Qt::Key_Return); }, // Accept the preview of the pasted addresses.
-        [&] { continueTo(u"deployment-synchronizer"_s); },
-        [&] { enter(inputValues.repository); },
+        [&] { advanceToPage(u"deployment-synchronizer"_s); },
+        [&] { replaceFocusedText(inputValues.repository); },
         [&] { tabTo(u"svnUserEdit"_s); },
-        [&] { enter(inputValues.svnUser); },
+        [&] { replaceFocusedText(inputValues.svnUser); },
         [&] { tabTo(u"svnPasswordEdit"_s); },
-        [&] { enter(inputValues.svnPassword); },
-        [&] { continueTo(u"topology"_s); },
-        [&] { continueTo(u"changes"_s); },
-        [&] { continueTo(u"write"_s); }};
+        [&] { replaceFocusedText(inputValues.svnPassword); },
+        [&] { advanceToPage(u"topology"_s); },
+        [&] { advanceToPage(u"changes"_s); },
+        [&] { advanceToPage(u"write"_s); }};
     for (const std::function<void()> &step : steps) {
         step();
         if (QTest::currentTestFailed())
@@ -41,7 +41,7 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
     }
 }
 
-void KeyboardUser::enter(const QString &value)
+void KeyboardUser::replaceFocusedText(const QString &value)
 {
     m_user.press(Qt::Key_A, Qt::ControlModifier);
     m_user.type(value);
@@ -65,7 +65,7 @@ void KeyboardUser::tabTo(const QString &name)
     QCOMPARE(QApplication::focusWidget(), field);
 }
 
-void KeyboardUser::continueTo(const QString &step)
+void KeyboardUser::advanceToPage(const QString &step)
 {
     WizardDriver &driver = m_user.driver();
     const auto advanceTowardsPage = [&] {

@@ -11,8 +11,8 @@ struct WizardInputValues {
     QString databasePassword = QStringLiteral("My5ql-secret");
     /// The /etc/hosts entries of the HBase hosts. They are on one line, as in WSO2's clustering
     /// guide.
-    QString hostsLines = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
-                                        "hbase3.example.com 192.0.2.168 hbase2.example.com");
+    QString hbaseHostsEntries = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
+                                               "hbase3.example.com 192.0.2.168 hbase2.example.com");
     QStringList addresses = {}; ///< The IP addresses of the nodes.
     QString repository = QStringLiteral("http://svn.example.com/svn/das300rc_repo");
     QString svnUser = QStringLiteral("das");
@@ -33,16 +33,16 @@ public:
     void planCluster(const WizardInputValues &inputValues);
 
     /// Replaces the text of the focused field by typing `value`.
-    void enter(const QString &value);
+    void replaceFocusedText(const QString &value);
     void paste(const QString &text);
     /// Presses Tab until the widget with the object name `name` has the focus.
     void tabTo(const QString &name);
     /// Presses Alt+Right whenever Next is enabled, until the wizard shows the page `step`.
-    void continueTo(const QString &step);
+    void advanceToPage(const QString &step);
 
 private:
     /// Declared before m_user, so that the temporary settings exist before the wizard reads them.
-    PrivateSettings m_settings;
+    TemporarySettings m_settings;
     SimulatedUser m_user;
     int m_enteredValueCount = 0;
 };

@@ -41,8 +41,8 @@ void stopProcess(QProcess &process)
 /// on the user's desktop nor select the desktop's keyring.
 constexpr std::array kDesktopEnvironmentVariables{
     "DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP", "DESKTOP_SESSION", "KDE_FULL_SESSION"};
-constexpr std::array kFolderEnvironmentVariables{"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME",
-                                                 "XDG_CONFIG_HOME", "XDG_CACHE_HOME"};
+constexpr std::array kUserFolderVariables{"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME",
+                                          "XDG_CONFIG_HOME", "XDG_CACHE_HOME"};
 
 } // namespace
 
@@ -50,7 +50,7 @@ KeyringSession::KeyringSession() : m_environment(QProcessEnvironment::systemEnvi
 {
     for (const char *name : kDesktopEnvironmentVariables)
         m_environment.remove(QLatin1StringView(name));
-    for (const char *name : kFolderEnvironmentVariables) {
+    for (const char *name : kUserFolderVariables) {
         const QString folder = path(QString::fromLatin1(name).toLower());
         QDir().mkpath(folder);
         QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
@@ -65,11 +65,11 @@ KeyringSession::~KeyringSession()
     stopProcess(m_bus);
 }
 
-void KeyringSession::join() const
+void KeyringSession::applyToCurrentProcess() const
 {
     for (const char *name : kDesktopEnvironmentVariables)
         qunsetenv(name);
-    for (const char *name : kFolderEnvironmentVariables)
+    for (const char *name : kUserFolderVariables)
         qputenv(name, m_environment.value(QLatin1StringView(name)).toLocal8Bit());
     qputenv("DBUS_SESSION_BUS_ADDRESS", address().toLocal8Bit());
 }
@@ -128,14 +128,14 @@ void KeyringSession::stopKeyring()
 
 QStringList filesContaining(const QByteArray &text, const QString &folder)
 {
-    QStringList matchingPaths;
+    QStringList pathsContainingText;
     QDirIterator iterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
     while (iterator.hasNext()) {
         QFile file(iterator.next());
         if (file.open(QIODevice::ReadOnly) && file.readAll().contains(text))
-            matchingPaths.append(file.fileName());
+            pathsContainingText.append(file.fileName());
     }
-    return matchingPaths;
+    return pathsContainingText;
 }
 
 } // namespace das::test

@@ -24,11 +24,11 @@ Result<std::unique_ptr<PackSource>> openTestPack(const QString &name)
     return openPack(unpackedPacksFolder() + u'/' + name);
 }
 
-QString productIdOfPack(const QString &pack)
+QString productIdOfPack(const QString &packName)
 {
-    if (pack.startsWith(kStandInNamePrefix))
-        return pack.mid(kStandInNamePrefix.size());
-    return pack == kSamplePackName ? u"wso2das-3.0.0"_s : pack;
+    if (packName.startsWith(kStandInNamePrefix))
+        return packName.mid(kStandInNamePrefix.size());
+    return packName == kSamplePackName ? u"wso2das-3.0.0"_s : packName;
 }
 
 ClusterPlan samplePlanWithEventStore(Pattern pattern, const QString &product, EventStoreKind store)

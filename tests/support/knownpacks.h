@@ -15,7 +15,7 @@ QStringList testPackNames();
 /// Opens the product pack `name`, which is one of testPackNames(). Fails if the pack is unreadable.
 Result<std::unique_ptr<PackSource>> openTestPack(const QString &name);
 /// Returns the product ID of a pack from testPackNames().
-QString productIdOfPack(const QString &pack);
+QString productIdOfPack(const QString &packName);
 
 /// Returns the sample plan for `pattern` and `product`, changed to use the event store `store`.
 ClusterPlan samplePlanWithEventStore(Pattern pattern, const QString &product, EventStoreKind store);

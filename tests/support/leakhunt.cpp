@@ -26,10 +26,11 @@ QList<QByteArray> base64Encodings(const QByteArray &passwordMarker)
 {
     QList<QByteArray> encodedPasswords;
     for (int padding = 0; padding < 3; ++padding) {
-        const QByteArray encoded = (QByteArray(padding, ' ') + passwordMarker).toBase64();
+        const QByteArray paddedMarkerBase64 =
+            (QByteArray(padding, ' ') + passwordMarker).toBase64();
         const qsizetype begin = (padding * 8 + 5) / 6;
         const qsizetype end = (padding + passwordMarker.size()) * 8 / 6;
-        encodedPasswords.append(encoded.mid(begin, end - begin));
+        encodedPasswords.append(paddedMarkerBase64.mid(begin, end - begin));
     }
     return encodedPasswords;
 }

@@ -103,15 +103,15 @@ void LogCluster::kill(const QString &node)
         electCoordinator(reachableNodes.first());
 }
 
-void LogCluster::split(const QStringList &isolatedNodes)
+void LogCluster::partitionNetwork(const QStringList &isolatedNodes)
 {
-    QStringList remainingNodes;
+    QStringList nonIsolatedNodes;
     for (const QString &node : std::as_const(m_runningNodes)) {
         if (!isolatedNodes.contains(node))
-            remainingNodes.append(node);
+            nonIsolatedNodes.append(node);
     }
     for (const QString &node : isolatedNodes) {
-        for (const QString &otherNode : remainingNodes) {
+        for (const QString &otherNode : nonIsolatedNodes) {
             logMembershipChange(node, otherNode, u"left"_s);
             logMembershipChange(otherNode, node, u"left"_s);
         }
@@ -127,11 +127,12 @@ void LogCluster::add(const QString &node, const QString &level, const QString &l
     m_logByNodeId[node] += logLine(nextTimestamp(), level, logger, message);
 }
 
-void LogCluster::replace(const QString &node, const QByteArray &before, const QByteArray &after)
+void LogCluster::replaceInLog(const QString &node, const QByteArray &oldText,
+                              const QByteArray &newText)
 {
-    if (!m_logByNodeId[node].contains(before))
-        qFatal("the log of %s holds no %s", qPrintable(node), before.constData());
-    m_logByNodeId[node].replace(before, after);
+    if (!m_logByNodeId[node].contains(oldText))
+        qFatal("the log of %s holds no %s", qPrintable(node), oldText.constData());
+    m_logByNodeId[node].replace(oldText, newText);
 }
 
 QList<Result<LogFacts>> LogCluster::parsedLogs() const

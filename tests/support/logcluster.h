@@ -28,14 +28,14 @@ public:
     void kill(const QString &node); ///< Simulates a crash: the other nodes log that `node` left.
     /// Simulates a network partition between `isolatedNodes` and the other nodes. Each side logs
     /// that the other side left. The isolated side elects a cluster coordinator if needed.
-    void split(const QStringList &isolatedNodes);
+    void partitionNetwork(const QStringList &isolatedNodes);
 
     /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
-    void replace(const QString &node, const QByteArray &before, const QByteArray &after);
+    void replaceInLog(const QString &node, const QByteArray &oldText, const QByteArray &newText);
     void removeLog(const QString &node) { m_logByNodeId.remove(node); }
-    void addToNetwork(const QString &node, int network) { m_networkIdByNode[node] = network; }
+    void addToNetwork(const QString &node, int networkId) { m_networkIdByNode[node] = networkId; }
 
     QByteArray log(const QString &node) const { return m_logByNodeId.value(node); }
     /// Returns the parsed log of each node in plan order, or an error for a node without a log.

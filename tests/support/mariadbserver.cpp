@@ -30,7 +30,7 @@ bool MariaDbServer::start(const QStringList &options)
     const QString dataFolder = m_process.path(u"data"_s);
     const bool isFirstStart = !QFile::exists(dataFolder);
     if (m_port == 0)
-        m_port = freePort();
+        m_port = findFreePort();
     if (isFirstStart) {
         // With --force, the installation works even if the local host name does not resolve.
         runProgram(u"mariadb-install-db"_s,
@@ -90,7 +90,7 @@ QList<QStringList> MariaDbServer::rows(const QString &statement)
     return rows;
 }
 
-void MariaDbServer::use(ClusterPlan &plan, const QString &user) const
+void MariaDbServer::configurePlan(ClusterPlan &plan, const QString &user) const
 {
     plan.connection().host = u"127.0.0.1"_s;
     plan.connection().port = m_port;

@@ -29,7 +29,7 @@ public:
     QList<QStringList> rows(const QString &statement);
 
     /// Configures the first database connection of `plan` to use this server and the user `user`.
-    void use(ClusterPlan &plan, const QString &user) const;
+    void configurePlan(ClusterPlan &plan, const QString &user) const;
 
 private:
     ServerProcess m_process;

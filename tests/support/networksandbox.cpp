@@ -40,7 +40,7 @@ bool enableLoopback()
 
 } // namespace
 
-bool NetworkSandbox::addAddress(const QByteArray &address)
+bool NetworkSandbox::addLoopbackAddress(const QByteArray &address)
 {
     const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     static int count = 0;
@@ -63,22 +63,22 @@ bool NetworkSandbox::enter()
     if (QFile::exists(u"/run/systemd"_s) &&
         ::mount("none", "/run/systemd", "tmpfs", 0, nullptr) != 0)
         return false;
-    setHosts({});
+    writeHostsFile({});
     writeResolvConf({});
     write(m_folder.filePath(u"nsswitch.conf"_s), "hosts: files dns\n");
-    return mountOverEtc(u"hosts"_s) && mountOverEtc(u"resolv.conf"_s) &&
-           mountOverEtc(u"nsswitch.conf"_s);
+    return overrideEtcFile(u"hosts"_s) && overrideEtcFile(u"resolv.conf"_s) &&
+           overrideEtcFile(u"nsswitch.conf"_s);
 }
 
 /// Bind-mounts the private file `name` over the file with the same name in /etc.
-bool NetworkSandbox::mountOverEtc(const QString &name) const
+bool NetworkSandbox::overrideEtcFile(const QString &name) const
 {
     const QByteArray privateFile = m_folder.filePath(name).toLocal8Bit();
     const QByteArray systemFile = "/etc/" + name.toLocal8Bit();
     return ::mount(privateFile.constData(), systemFile.constData(), nullptr, MS_BIND, nullptr) == 0;
 }
 
-bool NetworkSandbox::setHome(const QString &folder) const
+bool NetworkSandbox::setUserHomeFolder(const QString &folder) const
 {
     const passwd *currentUser = ::getpwuid(::geteuid());
     QFile passwdFile(u"/etc/passwd"_s);
@@ -91,10 +91,10 @@ bool NetworkSandbox::setHome(const QString &folder) const
     const qsizetype homeFieldOffset = text.indexOf(homeField, userLineOffset);
     write(m_folder.filePath(u"passwd"_s),
           text.replace(homeFieldOffset, homeField.size(), ':' + folder.toLocal8Bit() + ':'));
-    return mountOverEtc(u"passwd"_s);
+    return overrideEtcFile(u"passwd"_s);
 }
 
-void NetworkSandbox::setHosts(const QByteArray &text) const
+void NetworkSandbox::writeHostsFile(const QByteArray &text) const
 {
     write(m_folder.filePath(u"hosts"_s), text);
 }

@@ -13,15 +13,15 @@ public:
     bool enter();
     /// Adds `address`, such as "10.0.0.1", to the loopback interface. Other addresses of the same
     /// subnet also become local. Returns false on failure.
-    static bool addAddress(const QByteArray &address);
-    void setHosts(const QByteArray &text) const;
+    static bool addLoopbackAddress(const QByteArray &address);
+    void writeHostsFile(const QByteArray &text) const;
     void writeResolvConf(const QByteArray &text) const;
     /// Sets the current user's home folder in a private /etc/passwd, because SSH ignores HOME.
     /// Returns false on failure.
-    bool setHome(const QString &folder) const;
+    bool setUserHomeFolder(const QString &folder) const;
 
 private:
-    bool mountOverEtc(const QString &name) const;
+    bool overrideEtcFile(const QString &name) const;
 
     QTemporaryDir m_folder;
 };

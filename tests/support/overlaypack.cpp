@@ -8,13 +8,13 @@ using namespace Qt::StringLiterals;
 
 OverlayPack::OverlayPack(const PackSource &pack, NodeChanges changes)
     : m_underlyingPack(pack),
-      m_changes(std::move(changes))
+      m_overlaidChanges(std::move(changes))
 {
 }
 
 Result<std::optional<PackFile>> OverlayPack::read(const QString &path) const
 {
-    for (const FileChange &file : m_changes.files) {
+    for (const FileChange &file : m_overlaidChanges.files) {
         if (file.path == path)
             return PackFile{file.after, file.mode};
     }
@@ -24,7 +24,7 @@ Result<std::optional<PackFile>> OverlayPack::read(const QString &path) const
 QStringList OverlayPack::fileNames(const QString &folder) const
 {
     QStringList names = m_underlyingPack.fileNames(folder);
-    for (const FileChange &file : m_changes.files) {
+    for (const FileChange &file : m_overlaidChanges.files) {
         const QFileInfo info(file.path);
         if (info.path() == folder && !names.contains(info.fileName()))
             names.append(info.fileName());

@@ -16,7 +16,7 @@ public:
 
 private:
     const PackSource &m_underlyingPack;
-    NodeChanges m_changes;
+    NodeChanges m_overlaidChanges;
 };
 
 } // namespace das::test

@@ -19,7 +19,8 @@ bool runPackZipScript(const QStringList &arguments, QByteArray *output = nullptr
 {
     QProcess python;
     python.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    python.start(u"python3"_s, QStringList{testFolder() + u"/support/packzip.py"_s} + arguments);
+    python.start(u"python3"_s,
+                 QStringList{testSourcesFolder() + u"/support/packzip.py"_s} + arguments);
     const bool hasSucceeded = python.waitForFinished(120'000) && python.exitCode() == 0;
     if (output != nullptr)
         *output = python.readAllStandardOutput();
@@ -44,10 +45,10 @@ bool makePackZip(const QString &path, const QStringList &options)
            runPackZipScript(QStringList{u"make"_s, *samplePackPath, path} + options);
 }
 
-ZipDifference compareZips(const QString &source, const QString &result)
+ZipDifference compareZips(const QString &originalZipPath, const QString &modifiedZipPath)
 {
     QByteArray output;
-    if (!runPackZipScript({u"compare"_s, source, result}, &output))
+    if (!runPackZipScript({u"compare"_s, originalZipPath, modifiedZipPath}, &output))
         return {};
     const QJsonObject object = QJsonDocument::fromJson(output).object();
     return {toStringList(object[u"differing"_s]), toStringList(object[u"new"_s]),

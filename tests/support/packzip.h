@@ -18,6 +18,6 @@ struct ZipDifference {
     bool hasSameOrderAndComment = false;
 };
 /// Compares two zip files. Returns a default-constructed value if the comparison script fails.
-ZipDifference compareZips(const QString &source, const QString &result);
+ZipDifference compareZips(const QString &originalZipPath, const QString &modifiedZipPath);
 
 } // namespace das::test

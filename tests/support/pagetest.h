@@ -16,9 +16,9 @@ namespace das::test {
 
 /// Shows one wizard page with its own session and a sample plan. Connection tests are disabled.
 template <typename Page>
-struct PageOnScreen {
-    explicit PageOnScreen(const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,
-                                                               QStringLiteral("wso2das-3.0.0")))
+struct ShownPageFixture {
+    explicit ShownPageFixture(const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,
+                                                                   QStringLiteral("wso2das-3.0.0")))
     {
         ConnectionTests::of(session).setTaskFactory(
             [](const ProbeInput &) { return QList<ProbeTask>(); });
@@ -31,8 +31,8 @@ struct PageOnScreen {
     }
     /// Hides the page before destroying it, because a field accesses its page when it loses the
     /// focus.
-    ~PageOnScreen() { page->hide(); }
-    Q_DISABLE_COPY_MOVE(PageOnScreen)
+    ~ShownPageFixture() { page->hide(); }
+    Q_DISABLE_COPY_MOVE(ShownPageFixture)
 
     /// Returns the widget with the object name `name`. Aborts the test if no such widget exists.
     template <typename Widget>
@@ -62,7 +62,7 @@ struct PageOnScreen {
         QTest::mouseClick(find<QAbstractButton>(name), Qt::LeftButton);
     }
 
-    PrivateSettings settings;
+    TemporarySettings settings;
     PlanSession session;
     FakeDialogs dialogs;
     std::unique_ptr<Page> page;

@@ -32,7 +32,7 @@ const QStringList kAllowedPasswordFiles{
     u"tmp/[^/]+/group_vars/all/(vault\\.yml|#\\d+)"_s, // This file exists only while Ansible runs.
 };
 
-bool mayContainPassword(const QString &path)
+bool isAllowedPasswordFile(const QString &path)
 {
     return std::ranges::any_of(kAllowedPasswordFiles, [&path](const QString &pathPattern) {
         return QRegularExpression(QRegularExpression::anchoredPattern(pathPattern))
@@ -43,8 +43,8 @@ bool mayContainPassword(const QString &path)
 
 QByteArray secretsJson(const TestPasswords &testPasswords)
 {
-    return QJsonDocument(QJsonObject{{u"mysql.password"_s, testPasswords.mysql()},
-                                     {u"svn.password"_s, testPasswords.svn()}})
+    return QJsonDocument(QJsonObject{{u"mysql.password"_s, testPasswords.mysqlPassword()},
+                                     {u"svn.password"_s, testPasswords.svnPassword()}})
         .toJson();
 }
 
@@ -55,12 +55,12 @@ const TestPasswords PasswordLeakChecker::kNewPasswords{u"new"_s, "Hj6tLs71Gc9", 
 const TestPasswords PasswordLeakChecker::kUnencodablePasswords{u"unfit"_s, "Bn8yQm52Rx7",
                                                                "Tc4gJh69Ls3"};
 
-QString TestPasswords::mysql() const
+QString TestPasswords::mysqlPassword() const
 {
     return u"m&<\"'>\\%25=:#! \u00e9 "_s + QString::fromLatin1(mysqlPasswordMarker) + u" ]]>;$x"_s;
 }
 
-QString TestPasswords::svn() const
+QString TestPasswords::svnPassword() const
 {
     return u"s&<\"'>\\%41/=: "_s + QString::fromLatin1(svnPasswordMarker) + u" ;$x"_s;
 }
@@ -92,52 +92,53 @@ QProcessEnvironment PasswordLeakChecker::environmentWith(PasswordSource source,
     if (source != PasswordSource::FromKeyring)
         environment.remove(u"DBUS_SESSION_BUS_ADDRESS"_s);
     if (source == PasswordSource::Environment) {
-        environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, testPasswords.mysql());
-        environment.insert(u"DAS_SETUP_SVN_PASSWORD"_s, testPasswords.svn());
+        environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, testPasswords.mysqlPassword());
+        environment.insert(u"DAS_SETUP_SVN_PASSWORD"_s, testPasswords.svnPassword());
     }
     return environment;
 }
 
 TracedRun PasswordLeakChecker::run(const QStringList &arguments, PasswordSource source,
-                                   const TestPasswords &testPasswords, const QString &straceFault)
+                                   const TestPasswords &testPasswords,
+                                   const QString &faultInjectionSpec)
 {
     m_testedCommands.insert(arguments.first());
     QStringList commandLine = arguments;
     if (source == PasswordSource::File)
         commandLine += {u"--secrets"_s, inputPath(testPasswords.name)};
     TracedRun run = runTraced(m_program, commandLine, environmentWith(source, testPasswords),
-                              path(u"cwd"_s), straceFault);
+                              path(u"cwd"_s), faultInjectionSpec);
     verifyRunHasNoLeak(run, commandLine.join(u' ').toUtf8());
     return run;
 }
 
 /// Fails the test if the run leaked a password or created a file that other users can access.
 void PasswordLeakChecker::verifyRunHasNoLeak(const TracedRun &run,
-                                             const QByteArray &commandLineText) const
+                                             const QByteArray &failureContext) const
 {
-    QVERIFY2(!containsPassword(run.out, m_encodedPasswords), commandLineText.constData());
+    QVERIFY2(!containsPassword(run.out, m_encodedPasswords), failureContext.constData());
     QVERIFY2(!containsPassword(run.err, m_encodedPasswords),
-             (commandLineText + '\n' + run.err).constData());
+             (failureContext + '\n' + run.err).constData());
     for (const QByteArray &execCall : run.execCalls)
         QVERIFY2(!containsPassword(execCall, m_encodedPasswords), execCall.constData());
-    for (const QByteArray &writeCall : run.writes) {
+    for (const QByteArray &writeCall : run.writeCalls) {
         static const QRegularExpression pathPattern(u"write[v64]*\\(\\d+<([^>]*)>"_s);
         static const QRegularExpression temporarySuffixPattern(
             u"(\\.das-setup-new|\\.tmp|\\.[A-Za-z]{6})$"_s);
         QString file = pathPattern.match(QString::fromUtf8(writeCall)).captured(1);
         file.remove(temporarySuffixPattern).remove(m_outputFolder.path() + u'/');
-        QVERIFY2(!containsPassword(writeCall, m_encodedPasswords) || mayContainPassword(file),
+        QVERIFY2(!containsPassword(writeCall, m_encodedPasswords) || isAllowedPasswordFile(file),
                  writeCall.constData());
     }
     QVERIFY2(run.insecureFileCreations.isEmpty(), run.insecureFileCreations.value(0).constData());
 }
 
-void PasswordLeakChecker::checkFiles() const
+void PasswordLeakChecker::verifyNoFileLeaks() const
 {
     for (const FileWithPassword &file :
          findFilesWithPassword(m_outputFolder.path(), m_encodedPasswords)) {
         const QByteArray name = file.path.toUtf8();
-        QVERIFY2(mayContainPassword(file.path), name.constData());
+        QVERIFY2(isAllowedPasswordFile(file.path), name.constData());
         QVERIFY2((file.mode & 0077) == 0 || file.isInPrivateFolder, name.constData());
     }
 }

@@ -15,8 +15,8 @@ struct TestPasswords {
     QByteArray mysqlPasswordMarker;
     QByteArray svnPasswordMarker;
 
-    QString mysql() const;
-    QString svn() const;
+    QString mysqlPassword() const;
+    QString svnPassword() const;
 };
 
 /// The way in which the passwords are passed to das-setup.
@@ -42,18 +42,18 @@ public:
     KeyringSession &session() { return m_session; }
     const QSet<QString> &testedCommands() const { return m_testedCommands; }
 
-    /// Runs das-setup and fails the test if a password leaks. `straceFault` optionally injects a
-    /// system call fault, such as "rename:signal=KILL:when=3".
+    /// Runs das-setup and fails the test if a password leaks. `faultInjectionSpec` optionally
+    /// injects a system call fault, such as "rename:signal=KILL:when=3".
     TracedRun run(const QStringList &arguments, PasswordSource source = PasswordSource::None,
                   const TestPasswords &testPasswords = kOldPasswords,
-                  const QString &straceFault = {});
+                  const QString &faultInjectionSpec = {});
     /// Fails the test if a password is in an unexpected file, or in a file that others can read.
-    void checkFiles() const;
+    void verifyNoFileLeaks() const;
 
 private:
     QProcessEnvironment environmentWith(PasswordSource source,
                                         const TestPasswords &testPasswords) const;
-    void verifyRunHasNoLeak(const TracedRun &run, const QByteArray &commandLineText) const;
+    void verifyRunHasNoLeak(const TracedRun &run, const QByteArray &failureContext) const;
 
     QString m_program;
     QList<QByteArray> m_encodedPasswords; ///< The encoded forms of all test passwords.

@@ -50,7 +50,7 @@ bool PostgresProcess::isInstalled()
 
 bool PostgresProcess::start(const QStringList &options)
 {
-    m_port = freePort();
+    m_port = findFreePort();
     const QString key = m_process.path(u"key.pem"_s);
     const QString certificate = m_process.path(u"certificate.pem"_s);
     const QString password = m_process.path(u"password"_s);
@@ -89,7 +89,7 @@ QByteArray PostgresProcess::run(const QStringList &statements, const QString &da
                       (u"SELECT 'done';\n"_s + statements.join(u";\n"_s) + u";\n"_s).toUtf8());
 }
 
-void PostgresProcess::use(ClusterPlan &plan, const QString &user) const
+void PostgresProcess::configurePlan(ClusterPlan &plan, const QString &user) const
 {
     changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
     plan.connection().host = u"127.0.0.1"_s;

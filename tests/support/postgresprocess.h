@@ -23,7 +23,7 @@ public:
                    const QString &database = QStringLiteral("postgres"));
 
     /// Configures the first database connection of `plan` to use this server and the user `user`.
-    void use(ClusterPlan &plan, const QString &user) const;
+    void configurePlan(ClusterPlan &plan, const QString &user) const;
 
 private:
     ServerProcess m_process;

@@ -16,11 +16,11 @@ inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
     return reports;
 }
 
-/// Returns the report for the check with the ID `check`, or an empty report if none exists.
-inline ProbeReport reportOf(const QList<ProbeReport> &reports, const QString &check)
+/// Returns the report for the check with the ID `checkId`, or an empty report if none exists.
+inline ProbeReport reportOf(const QList<ProbeReport> &reports, const QString &checkId)
 {
     for (const ProbeReport &report : reports) {
-        if (report.check == check)
+        if (report.check == checkId)
             return report;
     }
     return {};

@@ -16,7 +16,7 @@ QString generatedDocPath(const QString &name)
 }
 
 /// Runs a shell and returns its output lines. On an error, returns the error text as the only item.
-QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
+QStringList runShellForLines(const QString &shell, const QStringList &arguments,
                              const QString &folder = {})
 {
     QProcess process;
@@ -34,7 +34,7 @@ QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
 
 } // namespace
 
-QString manPage(const QString &name)
+QString manPageSource(const QString &name)
 {
     QFile file(generatedDocPath(name + u".1"_s));
     if (!file.open(QIODevice::ReadOnly))
@@ -49,9 +49,9 @@ QString manSection(const QString &source, const QString &title)
     const qsizetype start = source.indexOf(title);
     if (start < 0)
         return {};
-    const QString headingMacro = title.left(4); // The heading macro, ".SH " or ".SS ".
+    const QString roffHeadingMacro = title.left(4); // The heading macro, ".SH " or ".SS ".
     const qsizetype end = source.indexOf(
-        QRegularExpression(headingMacro == u".SS "_s ? u"\n\\.S[SH] "_s : u"\n\\.SH "_s),
+        QRegularExpression(roffHeadingMacro == u".SS "_s ? u"\n\\.S[SH] "_s : u"\n\\.SH "_s),
         start + title.size());
     return source.mid(start, end < 0 ? -1 : end - start);
 }
@@ -65,7 +65,7 @@ QSet<QString> longOptionsIn(const QString &text)
     return options;
 }
 
-QSet<QString> longOptionsOf(const Command &command)
+QSet<QString> acceptedLongOptions(const Command &command)
 {
     QSet<QString> names;
     for (const CommandOption &option : command.options)
@@ -73,7 +73,7 @@ QSet<QString> longOptionsOf(const Command &command)
     return names;
 }
 
-QStringList bashCompletions(const QStringList &commandWords, const QString &folder)
+QStringList bashCompletions(const QStringList &typedWords, const QString &folder)
 {
     const QString script = uR"(
         compopt() { :; }
@@ -84,27 +84,27 @@ QStringList bashCompletions(const QStringList &commandWords, const QString &fold
         function=${function#*-F }
         ${function% *} "$1" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
         printf '%s\n' "${COMPREPLY[@]}")"_s;
-    return shellOutputLines(
+    return runShellForLines(
         u"bash"_s,
-        QStringList{u"--norc"_s, u"-c"_s, script, generatedDocPath(commandWords.first())} +
-            commandWords,
+        QStringList{u"--norc"_s, u"-c"_s, script, generatedDocPath(typedWords.first())} +
+            typedWords,
         folder);
 }
 
-QStringList fishCompletions(const QStringList &commandWords, const QString &folder)
+QStringList fishCompletions(const QStringList &typedWords, const QString &folder)
 {
-    const QString file = generatedDocPath(commandWords.first() + u".fish"_s);
+    const QString file = generatedDocPath(typedWords.first() + u".fish"_s);
     QStringList completions =
-        shellOutputLines(u"fish"_s,
+        runShellForLines(u"fish"_s,
                          {u"--no-config"_s, u"-c"_s, u"source $argv[1]; complete -C $argv[2]"_s,
-                          file, commandWords.join(u' ')},
+                          file, typedWords.join(u' ')},
                          folder);
     for (QString &completion : completions)
         completion = completion.section(u'\t', 0, 0);
     return completions;
 }
 
-QStringList zshCompletions(const QStringList &commandWords, const QString &folder)
+QStringList zshCompletions(const QStringList &typedWords, const QString &folder)
 {
     // Tab completion works only in an interactive zsh, so this script starts zsh on a
     // pseudo-terminal and types the command. It overrides zsh's compadd builtin to print the
@@ -132,9 +132,8 @@ QStringList zshCompletions(const QStringList &commandWords, const QString &folde
         zpty -r shell output '*DONE*'
         zpty -d shell
         print -rl -- ${(ou)${(M)${(f)output//$'\r'}:#OFFER *}#OFFER })"_s;
-    return shellOutputLines(
-        u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedDocPath({}), commandWords.join(u' ')},
-        folder);
+    return runShellForLines(
+        u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedDocPath({}), typedWords.join(u' ')}, folder);
 }
 
 } // namespace das::test

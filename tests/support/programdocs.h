@@ -10,7 +10,7 @@ namespace das::test {
 
 /// Returns the roff source of the generated man page NAME.1. For easier searching, "\-" is replaced
 /// by "-" and the font escapes are removed.
-QString manPage(const QString &name);
+QString manPageSource(const QString &name);
 
 /// Returns the man page section that starts with the heading `title`, or an empty string.
 QString manSection(const QString &source, const QString &title);
@@ -19,15 +19,15 @@ QString manSection(const QString &source, const QString &title);
 QSet<QString> longOptionsIn(const QString &text);
 
 /// Returns the long options that `command` accepts.
-QSet<QString> longOptionsOf(const Command &command);
+QSet<QString> acceptedLongOptions(const Command &command);
 
 /// Returns bash's tab completions for the last word of a command line. The shell runs in `folder`.
-/// In `commandWords`, pass "--out=x" as three words ("--out", "=", "x"), because bash splits it so.
-QStringList bashCompletions(const QStringList &commandWords, const QString &folder = {});
-/// Returns fish's tab completions for the last word of `commandWords`. The shell runs in `folder`.
-QStringList fishCompletions(const QStringList &commandWords, const QString &folder = {});
+/// In `typedWords`, pass "--out=x" as three words ("--out", "=", "x"), because bash splits it so.
+QStringList bashCompletions(const QStringList &typedWords, const QString &folder = {});
+/// Returns fish's tab completions for the last word of `typedWords`. The shell runs in `folder`.
+QStringList fishCompletions(const QStringList &typedWords, const QString &folder = {});
 /// Returns zsh's tab completions for the last word of a command line, sorted. The shell runs in
 /// `folder`. A completion omits the text up to the last "=" or ",": "--out=x" is returned as "x".
-QStringList zshCompletions(const QStringList &commandWords, const QString &folder = {});
+QStringList zshCompletions(const QStringList &typedWords, const QString &folder = {});
 
 } // namespace das::test

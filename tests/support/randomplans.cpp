@@ -98,28 +98,28 @@ bool supportsSchemas(const DatabaseConnection &connection)
 
 void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
 {
-    for (const SharedDatabase &databaseInfo : sharedDatabases()) {
-        Database &database = plan.databases.*databaseInfo.member;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        Database &database = plan.databases.*sharedDatabase.member;
         database = Database();
         const bool areEventsInHBase =
-            databaseInfo.isEventStoreDatabase && plan.eventStore.kind == EventStoreKind::HBase;
-        if (!databaseInfo.existsInProduct(plan.product) || areEventsInHBase ||
-            (!databaseInfo.isNeededByDefault && chooser.isTrueOneTimeIn(2)))
+            sharedDatabase.isEventStoreDatabase && plan.eventStore.kind == EventStoreKind::HBase;
+        if (!sharedDatabase.existsInProduct(plan.product) || areEventsInHBase ||
+            (!sharedDatabase.isNeededByDefault && chooser.isTrueOneTimeIn(2)))
             continue;
-        if (databaseInfo.mayBeEmbedded && chooser.isTrueOneTimeIn(6)) {
-            database.isEmbedded = databaseInfo.isNeededByDefault;
+        if (sharedDatabase.mayBeEmbedded && chooser.isTrueOneTimeIn(6)) {
+            database.isEmbedded = sharedDatabase.isNeededByDefault;
             continue;
         }
         const DatabaseConnection &connection =
             plan.connections[chooser.randomIndex(plan.connections.size())];
         database.connection = connection.name;
         database.name =
-            chooser.pickOneOf({databaseInfo.defaultDatabaseName, databaseInfo.key + u"_db"_s,
-                               u"das-"_s + databaseInfo.key});
+            chooser.pickOneOf({sharedDatabase.defaultDatabaseName, sharedDatabase.key + u"_db"_s,
+                               u"das-"_s + sharedDatabase.key});
         if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase)
-            database.user = databaseInfo.key + u"_rw"_s;
+            database.user = sharedDatabase.key + u"_rw"_s;
         if (supportsSchemas(connection) && chooser.isTrueOneTimeIn(3))
-            database.schema = u"s_"_s + QString(databaseInfo.key).toLower();
+            database.schema = u"s_"_s + QString(sharedDatabase.key).toLower();
         else if (chooser.isTrueOneTimeIn(8))
             database.url = randomJdbcUrl(u"apart"_s, database.name, chooser);
     }

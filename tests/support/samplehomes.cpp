@@ -39,12 +39,12 @@ ClusterPlan samplePlanWithHomes(const QString &folder)
         node.home = folder + u"/homes/"_s + node.id;
         unpackSample(node.home);
     }
-    if (!writeFile(samplePlanFile(folder), planToJson(plan), kPublicFileMode))
+    if (!writeFile(samplePlanPath(folder), planToJson(plan), kPublicFileMode))
         qFatal("cannot write the plan");
     return plan;
 }
 
-QString samplePlanFile(const QString &folder)
+QString samplePlanPath(const QString &folder)
 {
     return folder + u"/cluster.dasplan"_s;
 }

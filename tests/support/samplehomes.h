@@ -9,6 +9,6 @@ namespace das::test {
 ClusterPlan samplePlanWithHomes(const QString &folder);
 
 /// Returns the path of the plan file that samplePlanWithHomes() saves in `folder`.
-QString samplePlanFile(const QString &folder);
+QString samplePlanPath(const QString &folder);
 
 } // namespace das::test

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kTimeoutMs = 120'000;
+constexpr int kScreenReaderTimeoutMs = 120'000;
 const QString kAtSpiLauncherPath = u"/usr/libexec/at-spi-bus-launcher"_s;
 /// Debian's system Python, which has the AT-SPI bindings.
 const QString kSystemPythonPath = u"/usr/bin/python3"_s;
@@ -27,7 +27,7 @@ void stopProcess(QProcess &process)
 
 } // namespace
 
-ScreenReader::ScreenReader(QString wizard) : m_wizardProgram(std::move(wizard)) {}
+ScreenReader::ScreenReader(QString wizardProgram) : m_wizardProgram(std::move(wizardProgram)) {}
 
 ScreenReader::~ScreenReader()
 {
@@ -65,21 +65,22 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
     wizard.setProcessEnvironment(m_environment);
     wizard.setProcessChannelMode(QProcess::ForwardedChannels);
     wizard.start(m_wizardProgram, {m_session.path(u"plan/sample.dasplan"_s), u"--page"_s, page});
-    QProcess reader;
-    reader.setProcessEnvironment(m_environment);
-    reader.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    reader.start(kSystemPythonPath,
-                 QStringList{testFolder() + u"/support/screenreader.py"_s} + arguments);
-    reader.waitForFinished(kTimeoutMs);
+    QProcess readerScriptProcess;
+    readerScriptProcess.setProcessEnvironment(m_environment);
+    readerScriptProcess.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+    readerScriptProcess.start(kSystemPythonPath,
+                              QStringList{testSourcesFolder() + u"/support/screenreader.py"_s} +
+                                  arguments);
+    readerScriptProcess.waitForFinished(kScreenReaderTimeoutMs);
     stopProcess(wizard);
-    return QJsonDocument::fromJson(reader.readAllStandardOutput());
+    return QJsonDocument::fromJson(readerScriptProcess.readAllStandardOutput());
 }
 
 bool ScreenReader::startDisplay()
 {
     m_displayServer.start(u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-nolisten"_s, u"tcp"_s,
                                       u"-screen"_s, u"0"_s, u"1600x1200x24"_s});
-    if (!m_displayServer.waitForReadyRead(kTimeoutMs))
+    if (!m_displayServer.waitForReadyRead(kScreenReaderTimeoutMs))
         return false;
     m_environment = m_session.environment();
     m_environment.insert(

@@ -9,8 +9,8 @@ namespace das::test {
 /// Runs the wizard on a private X display and D-Bus session, and inspects it through AT-SPI.
 class ScreenReader {
 public:
-    /// `wizard` is the path of the wizard's executable.
-    explicit ScreenReader(QString wizard);
+    /// `wizardProgram` is the path of the wizard's executable.
+    explicit ScreenReader(QString wizardProgram);
     ~ScreenReader();
 
     /// Returns the name of a required program or package that is missing, or an empty string.

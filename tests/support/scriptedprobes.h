@@ -10,7 +10,7 @@ namespace das::test {
 
 /// The predefined result of one check of a fake connection test. The check's ID is its title in
 /// lower case.
-struct ScriptedCheck {
+struct FakeCheckResult {
     QString title;
     ProbeStatus status = ProbeStatus::Passed;
     QString summary = {};
@@ -24,20 +24,21 @@ using ResultSemaphore = std::shared_ptr<QSemaphore>;
 
 /// Returns a fake connection test that reports `predefinedResults` without using the network.
 /// If `resultPermits` is set, the fake test waits for a permit before it reports each result.
-inline ProbeTask scriptedTask(const QString &probe, const QString &target,
-                              const QString &planFieldKey, const QList<ScriptedCheck> &script,
-                              const ResultSemaphore &resultSemaphore = {})
+inline ProbeTask fakeProbeTask(const QString &probeId, const QString &target,
+                               const QString &planFieldKey,
+                               const QList<FakeCheckResult> &predefinedResults,
+                               const ResultSemaphore &resultPermits = {})
 {
     ProbeTask task;
-    task.probe = probe;
+    task.probe = probeId;
     task.target = target;
     task.where = planFieldKey;
-    for (const ScriptedCheck &check : script)
+    for (const FakeCheckResult &check : predefinedResults)
         task.checks.append({check.title.toLower(), check.title});
-    task.run = [script, resultSemaphore](ProbeRun &run) {
-        for (const ScriptedCheck &check : script) {
+    task.run = [predefinedResults, resultPermits](ProbeRun &run) {
+        for (const FakeCheckResult &check : predefinedResults) {
             constexpr int kPollIntervalMs = 10;
-            while (resultSemaphore && !resultSemaphore->tryAcquire(1, kPollIntervalMs)) {
+            while (resultPermits && !resultPermits->tryAcquire(1, kPollIntervalMs)) {
                 if (run.remainingMs() == 0)
                     return;
             }
@@ -48,12 +49,12 @@ inline ProbeTask scriptedTask(const QString &probe, const QString &target,
 }
 
 /// Returns a fake connection test that reports nothing until it times out or is cancelled.
-inline ProbeTask hangingTask(const QString &probe, const QString &target,
+inline ProbeTask hangingTask(const QString &probeId, const QString &target,
                              const QString &planFieldKey)
 {
-    return scriptedTask(probe, target, planFieldKey,
-                        {{QStringLiteral("Answer"), ProbeStatus::Failed}},
-                        std::make_shared<QSemaphore>());
+    return fakeProbeTask(probeId, target, planFieldKey,
+                         {{QStringLiteral("Answer"), ProbeStatus::Failed}},
+                         std::make_shared<QSemaphore>());
 }
 
 } // namespace das::test

@@ -20,7 +20,7 @@ public:
     Q_DISABLE_COPY_MOVE(SilentKeyring)
 
     bool isRegistered() const { return m_isRegistered; }
-    int calls() const { return m_callCount; }
+    int callCount() const { return m_callCount; }
 
     QString introspect(const QString & /*path*/) const override { return {}; }
     bool handleMessage(const QDBusMessage &message, const QDBusConnection & /*bus*/) override

@@ -9,7 +9,7 @@ namespace das::test {
 
 using namespace Qt::StringLiterals;
 
-QMap<QString, QByteArray> filesIn(const QString &folder)
+QMap<QString, QByteArray> readFilesBelow(const QString &folder)
 {
     QMap<QString, QByteArray> files;
     QDirIterator fileIterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
@@ -44,9 +44,9 @@ void SimulatedUser::click(const QString &name)
     clickAt(widget, widget->rect().center());
 }
 
-void SimulatedUser::clickTab(QTabBar *tabs, int tab)
+void SimulatedUser::clickTab(QTabBar *tabBar, int tabIndex)
 {
-    clickAt(tabs, tabs->tabRect(tab).center());
+    clickAt(tabBar, tabBar->tabRect(tabIndex).center());
 }
 
 void SimulatedUser::clickCell(QAbstractItemView *view, int row, int column)
@@ -73,7 +73,7 @@ void SimulatedUser::fillCell(QAbstractItemView *view, int row, int column, const
     QCOMPARE(view->model()->index(row, column).data().toString(), text);
 }
 
-void SimulatedUser::continueTo(const QString &step)
+void SimulatedUser::advanceToPage(const QString &step)
 {
     QTRY_VERIFY2_WITH_TIMEOUT(m_driver.isNextEnabled(), qPrintable(m_driver.reason()),
                               kBackgroundWorkTimeoutMs);

@@ -14,7 +14,7 @@ namespace das::test {
 inline constexpr int kBackgroundWorkTimeoutMs = 60000;
 
 /// Returns the contents of all files below `folder`, keyed by relative path.
-QMap<QString, QByteArray> filesIn(const QString &folder);
+QMap<QString, QByteArray> readFilesBelow(const QString &folder);
 
 /// Simulates a user who operates the wizard with a mouse and a keyboard. Events are sent to the
 /// window rather than to widgets, so Qt's hit testing and focus handling apply.
@@ -30,13 +30,13 @@ public:
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {});
     void type(const QString &text);
     void click(const QString &name);
-    void clickTab(QTabBar *tabs, int tab);
+    void clickTab(QTabBar *tabBar, int tabIndex);
     void clickCell(QAbstractItemView *view, int row, int column);
     /// Clicks the field `name`, replaces its text by typing `text`, and presses Tab.
     void fill(const QString &name, const QString &text);
     void fillCell(QAbstractItemView *view, int row, int column, const QString &text);
     /// Waits until Next is enabled, clicks it, and verifies that the wizard shows the page `step`.
-    void continueTo(const QString &step);
+    void advanceToPage(const QString &step);
 
 private:
     void clickAt(QWidget *widget, const QPoint &clickPosition);

@@ -74,7 +74,7 @@ void SshCluster::addHost(const NodePlan &node)
         qFatal("%s", server.output().constData());
 }
 
-void SshCluster::enableHostChecks()
+void SshCluster::enablePreDeploymentChecks()
 {
     // The connections are never accepted, so the queue must hold all connections of a test.
     constexpr int kListenBacklogSize = 1000;
@@ -85,14 +85,14 @@ void SshCluster::enableHostChecks()
         service->listen(QHostAddress::AnyIPv4, endpoint.port.toUShort());
     }
     for (const QString &address : std::as_const(m_nodeAddresses)) {
-        if (!NetworkSandbox::addAddress(address.toLatin1()))
+        if (!NetworkSandbox::addLoopbackAddress(address.toLatin1()))
             qFatal("cannot add %s", qPrintable(address));
     }
 }
 
 QByteArray SshCluster::settings() const
 {
-    return "das_user: '" + owner +
+    return "das_user: '" + serverUser +
            "'\nansible_become_method: su\nansible_become_flags: -s /bin/sh"
            "\ndas_service: false\ndas_manage_hosts: true\ndas_check_hosts: " +
            QByteArray(m_fakeServiceListeners.empty() ? "false" : "true") +
@@ -121,10 +121,10 @@ void SshCluster::writeAnsibleAndSshSettings() const
                settings() + "ansible_ssh_common_args: -F " + path(u"ssh_config"_s).toUtf8() + '\n');
 }
 
-Tree SshCluster::snapshotHome(const NodePlan &node)
+FolderSnapshot SshCluster::snapshotHome(const NodePlan &node)
 {
-    Tree tree = snapshotTree(node.home);
-    tree.removeIf([](const Tree::iterator &entry) {
+    FolderSnapshot tree = snapshotTree(node.home);
+    tree.removeIf([](const FolderSnapshot::iterator &entry) {
         return entry.key().startsWith(u"repository/logs"_s) || entry.key() == u"wso2carbon.pid"_s;
     });
     return tree;
@@ -133,20 +133,20 @@ Tree SshCluster::snapshotHome(const NodePlan &node)
 void SshCluster::snapshotHomes()
 {
     for (const NodePlan &node : std::as_const(plan.nodes))
-        before.insert(node.id, snapshotHome(node));
+        homeSnapshots.insert(node.id, snapshotHome(node));
 }
 
 QString SshCluster::changesSinceSnapshot() const
 {
-    QString difference;
+    QString changeDescription;
     for (const NodePlan &node : plan.nodes) {
-        difference += firstDifference(snapshotHome(node), before[node.id]);
+        changeDescription += firstDifference(snapshotHome(node), homeSnapshots[node.id]);
         if (readFile(path(u"hosts/"_s + node.id)) != kInitialHostsFile)
-            difference += u"hosts file of %1\n"_s.arg(node.id);
+            changeDescription += u"hosts file of %1\n"_s.arg(node.id);
     }
     if (QFileInfo(plan.spark.symbolicLink).isSymLink())
-        difference += plan.spark.symbolicLink;
-    return difference;
+        changeDescription += plan.spark.symbolicLink;
+    return changeDescription;
 }
 
 } // namespace das::test

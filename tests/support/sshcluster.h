@@ -37,7 +37,7 @@ public:
     /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
     /// external services, such as databases, so that the checks can connect to them. Call
     /// NetworkSandbox::enter() first.
-    void enableHostChecks();
+    void enablePreDeploymentChecks();
 
     /// Returns the Ansible variables (settings.yml) for the simulated hosts. They do not include
     /// the SSH redirection that writeAnsibleAndSshSettings() adds.
@@ -48,7 +48,7 @@ public:
 
     /// Records the files in the node's installation folder for a later comparison. The logs and the
     /// PID file are left out.
-    static Tree snapshotHome(const NodePlan &node);
+    static FolderSnapshot snapshotHome(const NodePlan &node);
     void snapshotHomes();
     /// Describes what has changed on the simulated hosts since snapshotHomes() was called. Returns
     /// an empty string if nothing has changed.
@@ -57,11 +57,11 @@ public:
     StandInJava java;
     /// The Unix user that runs the servers. If this is empty, the SSH user runs them, which makes
     /// the tests three times faster.
-    QByteArray owner = kServerUserName;
+    QByteArray serverUser = kServerUserName;
     ClusterPlan plan;
     std::list<SshServer> servers;
     /// The installation folders as snapshotHomes() recorded them, keyed by node ID.
-    QMap<QString, Tree> before;
+    QMap<QString, FolderSnapshot> homeSnapshots;
 
 private:
     QTemporaryDir m_folder;

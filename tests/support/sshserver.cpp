@@ -50,7 +50,7 @@ bool SshServer::start(const QString &publicKeyFile, const SimulatedHostSettings 
 void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraConfig,
                           const QByteArray &sessionEnvironment)
 {
-    m_port = freePort();
+    m_port = findFreePort();
     makeKey(m_process.path(u"host"_s));
     m_process.writeFile(
         u"sshd.conf"_s,

@@ -29,7 +29,7 @@ StandInJava::StandInJava()
     QDir(home()).mkdir(u"bin"_s);
     QDir(home()).mkdir(u"members"_s);
     const QString java = m_folder.filePath(u"bin/java"_s);
-    QFile::copy(testFolder() + u"/support/standinjava.py"_s, java);
+    QFile::copy(testSourcesFolder() + u"/support/standinjava.py"_s, java);
     for (const QString &path : {home(), m_folder.filePath(u"members"_s), java})
         ::chmod(qPrintable(path), kWorldWritableMode);
 }
@@ -45,7 +45,7 @@ QStringList StandInJava::startedServerFolders() const
     return readLines(m_folder.filePath(u"starts"_s));
 }
 
-QStringList StandInJava::history() const
+QStringList StandInJava::startStopHistory() const
 {
     return readLines(m_folder.filePath(u"history"_s));
 }
@@ -60,9 +60,9 @@ int StandInJava::runningServerCount() const
     return int(QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files).size());
 }
 
-void StandInJava::setFault(const QString &fault, const QString &home) const
+void StandInJava::setFault(const QString &faultName, const QString &home) const
 {
-    if (!writeFile(m_folder.filePath(fault), home.toUtf8(), kPublicFileMode))
+    if (!writeFile(m_folder.filePath(faultName), home.toUtf8(), kPublicFileMode))
         qFatal("cannot set the fault");
 }
 

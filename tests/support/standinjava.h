@@ -19,7 +19,7 @@ public:
     QStringList startedServerFolders() const;
     /// Returns the server starts and stops in chronological order. A start is listed as "+FOLDER"
     /// and a stop as "-FOLDER", where FOLDER is the server's installation folder.
-    QStringList history() const;
+    QStringList startStopHistory() const;
     /// Returns the process ID from wso2carbon.pid in the installation folder `home`, or 0 if there
     /// is none.
     static int serverProcessId(const QString &home);
@@ -31,7 +31,7 @@ public:
     /// - "alone": The server forms a separate cluster.
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
-    void setFault(const QString &fault, const QString &home) const;
+    void setFault(const QString &faultName, const QString &home) const;
 
 private:
     QTemporaryDir m_folder;

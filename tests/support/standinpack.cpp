@@ -27,18 +27,18 @@ bool isDasVersion30x(const QString &productId)
 /// recognition).
 QByteArray productDisplayName(const QString &productId)
 {
-    static const QMap<QString, QByteArray> names{
+    static const QMap<QString, QByteArray> namesInFolder{
         {u"wso2das"_s, "WSO2 Data Analytics Server"},
         {u"wso2ei"_s, "WSO2 Enterprise Integrator"},
         {u"wso2am"_s, "WSO2 API Manager Analytics Server"},
         {u"wso2is"_s, "WSO2 Identity Server Analytics"},
         {u"wso2esb"_s, "WSO2 Enterprise Service Bus Analytics"}};
-    return names[productId.section(u'-', 0, 0)];
+    return namesInFolder[productId.section(u'-', 0, 0)];
 }
 
 /// Returns whether the product's event-processor.xml has the format of DAS 3.2.0, which names the
 /// single-node mode "Single" (facts: event processing, modes).
-bool hasNewestEventProcessorLayout(const QString &productId)
+bool usesModeNameSingle(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                        u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
@@ -48,18 +48,18 @@ bool hasNewestEventProcessorLayout(const QString &productId)
 
 /// Removes the block that contains `containedText`. The block starts with `begin` and ends with
 /// `end`.
-void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin, const QByteArray &innerText,
-                          const QByteArray &end)
+void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin,
+                          const QByteArray &containedText, const QByteArray &end)
 {
-    const qsizetype innerTextOffset = bytes.indexOf(innerText);
-    const qsizetype beginMarkerOffset = bytes.lastIndexOf(begin, innerTextOffset);
-    const qsizetype endMarkerOffset = bytes.indexOf(end, innerTextOffset);
-    Q_ASSERT(innerTextOffset >= 0 && beginMarkerOffset >= 0 && endMarkerOffset >= 0);
+    const qsizetype containedTextOffset = bytes.indexOf(containedText);
+    const qsizetype beginMarkerOffset = bytes.lastIndexOf(begin, containedTextOffset);
+    const qsizetype endMarkerOffset = bytes.indexOf(end, containedTextOffset);
+    Q_ASSERT(containedTextOffset >= 0 && beginMarkerOffset >= 0 && endMarkerOffset >= 0);
     bytes.remove(beginMarkerOffset, endMarkerOffset + end.size() - beginMarkerOffset);
 }
 
 /// Returns a datasource file with one H2 datasource, like the original files of the products.
-QByteArray dataSourceFile(const QByteArray &name)
+QByteArray datasourceFileXml(const QByteArray &name)
 {
     return "<!-- Stand-in, not a product file. -->\n"
            "<datasources-configuration xmlns:svns=\"http://org.wso2.securevault/configuration\">\n"
@@ -89,10 +89,10 @@ QByteArray dataSourceFile(const QByteArray &name)
            "</datasources-configuration>\n";
 }
 
-void replace(QByteArray &bytes, const QByteArray &before, const QByteArray &after)
+void replace(QByteArray &bytes, const QByteArray &oldText, const QByteArray &newText)
 {
-    Q_ASSERT(bytes.contains(before));
-    bytes.replace(before, after);
+    Q_ASSERT(bytes.contains(oldText));
+    bytes.replace(oldText, newText);
 }
 
 } // namespace
@@ -109,7 +109,7 @@ StandInPack::StandInPack(const QString &productId)
         addEnterpriseIntegratorFiles();
 }
 
-QString StandInPack::configuration() const
+QString StandInPack::configurationFolder() const
 {
     return m_isEnterpriseIntegrator ? u"wso2/analytics/conf"_s : u"repository/conf"_s;
 }
@@ -122,13 +122,13 @@ Result<std::optional<PackFile>> StandInPack::read(const QString &path) const
 
 QStringList StandInPack::fileNames(const QString &folder) const
 {
-    QStringList names;
+    QStringList namesInFolder;
     for (auto file = m_files.keyBegin(); file != m_files.keyEnd(); ++file) {
         const QFileInfo info(*file);
         if (info.path() == folder)
-            names.append(info.fileName());
+            namesInFolder.append(info.fileName());
     }
-    return names;
+    return namesInFolder;
 }
 
 QString StandInPack::describe(const QString &path) const
@@ -151,7 +151,7 @@ Result<> StandInPack::writeTo(const QString &folder) const
 
 QByteArray &StandInPack::file(const QString &path)
 {
-    return m_files[configuration() + u'/' + path].bytes;
+    return m_files[configurationFolder() + u'/' + path].bytes;
 }
 
 void StandInPack::add(const QString &path, const QByteArray &bytes, int mode)
@@ -161,12 +161,12 @@ void StandInPack::add(const QString &path, const QByteArray &bytes, int mode)
 
 void StandInPack::copySamplePack()
 {
-    const auto sample = samplePack();
+    const auto sampleSource = samplePack();
     const QString folder = u"repository/conf/"_s;
     for (const QString &path : samplePackFiles()) {
-        const PackFile bytes = sample->read(path)->value();
+        const PackFile bytes = sampleSource->read(path)->value();
         if (path.startsWith(folder))
-            m_files.insert(configuration() + u'/' + path.mid(folder.size()), bytes);
+            m_files.insert(configurationFolder() + u'/' + path.mid(folder.size()), bytes);
     }
     replace(file(u"security/cipher-tool.properties"_s), "repository/conf/",
             m_isEnterpriseIntegrator ? "conf/" : "repository/conf/");
@@ -182,22 +182,22 @@ void StandInPack::copySamplePack()
     replace(file(u"carbon.xml"_s), "<Name>WSO2 Data Analytics Server", "<Name>" + name);
     if (!m_productId.startsWith("wso2das-"_L1))
         replace(file(u"carbon.xml"_s), "<Offset>0</Offset>", "<Offset>1</Offset>");
-    const bool isDas310Or320 =
+    const bool isDasAfter30x =
         m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
-    if (m_productId == u"wso2das-3.0.1"_s || isDas310Or320)
+    if (m_productId == u"wso2das-3.0.1"_s || isDasAfter30x)
         file(u"carbon.xml"_s).chop(1); // In these versions, the file has no final line break.
     const bool isApiManager = m_productId.startsWith("wso2am-"_L1);
     if (isApiManager)
-        file(u"datasources/stats-datasources.xml"_s) = dataSourceFile("WSO2AM_STATS_DB");
+        file(u"datasources/stats-datasources.xml"_s) = datasourceFileXml("WSO2AM_STATS_DB");
     if (isApiManager || m_productId.startsWith("wso2is-"_L1))
-        file(u"datasources/geolocation-datasources.xml"_s) = dataSourceFile("GEO_LOCATION_DATA");
-    if (m_isEnterpriseIntegrator || isDas310Or320 || m_productId == u"wso2esb-analytics-5.0.0"_s) {
+        file(u"datasources/geolocation-datasources.xml"_s) = datasourceFileXml("GEO_LOCATION_DATA");
+    if (m_isEnterpriseIntegrator || isDasAfter30x || m_productId == u"wso2esb-analytics-5.0.0"_s) {
         const QByteArray tasksConfigXml = "<!-- Stand-in, not a product file. -->\n"
                                           "<tasks-configuration>\n"
                                           "    <taskServerMode>AUTO</taskServerMode>\n"
                                           "    <taskServerCount>2</taskServerCount>\n"
                                           "</tasks-configuration>\n";
-        add(configuration() + u"/etc/tasks-config.xml"_s, tasksConfigXml);
+        add(configurationFolder() + u"/etc/tasks-config.xml"_s, tasksConfigXml);
     }
 }
 
@@ -229,10 +229,10 @@ void StandInPack::adaptRecordStores()
         analyticsConfigXml.indexOf("   <analytics-record-store name=\"EVENT_STORE\"");
     const QByteArray end = "</analytics-record-store>\n";
     const qsizetype endOffset = analyticsConfigXml.indexOf(end, begin) + end.size();
-    QByteArray writeOptimizedStore = analyticsConfigXml.mid(begin, endOffset - begin);
-    replace(writeOptimizedStore, "\"EVENT_STORE\"", "\"EVENT_STORE_WO\"");
-    replace(writeOptimizedStore, "read_write_optimized", "write_optimized");
-    analyticsConfigXml.insert(endOffset, writeOptimizedStore);
+    QByteArray writeOptimizedStoreXml = analyticsConfigXml.mid(begin, endOffset - begin);
+    replace(writeOptimizedStoreXml, "\"EVENT_STORE\"", "\"EVENT_STORE_WO\"");
+    replace(writeOptimizedStoreXml, "read_write_optimized", "write_optimized");
+    analyticsConfigXml.insert(endOffset, writeOptimizedStoreXml);
 }
 
 /// Adapts event-processor.xml for products after DAS 3.0.x: adds the persistence settings, and
@@ -247,7 +247,7 @@ void StandInPack::adaptEventProcessorXml()
             "            <persistenceIntervalInMinutes>15</persistenceIntervalInMinutes>\n"
             "        </persistence>\n"
             "        <checkMemberUpdateInterval>");
-    if (hasNewestEventProcessorLayout(m_productId))
+    if (usesModeNameSingle(m_productId))
         replace(eventProcessorXml, "name=\"SingleNode\"", "name=\"Single\"");
     else
         removeEnclosingBlock(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
@@ -270,7 +270,7 @@ void StandInPack::addStartScript()
                 "| stop");
     if (m_isEnterpriseIntegrator)
         replace(launcher, "/repository/conf\"", "/conf\"");
-    if (m_isEnterpriseIntegrator && hasNewestEventProcessorLayout(m_productId)) {
+    if (m_isEnterpriseIntegrator && usesModeNameSingle(m_productId)) {
         const QByteArray sparkEnvScript = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
         const QByteArray exportStatements =
             "[ ! -e \"$CARBON_HOME/bin/load-spark-env-vars.sh\" ] ||\n"

@@ -23,7 +23,7 @@ public:
     Result<> writeTo(const QString &folder) const;
 
     /// Returns the configuration folder: "repository/conf" or "wso2/analytics/conf".
-    QString configuration() const;
+    QString configurationFolder() const;
 
 private:
     QByteArray &file(const QString &path);

@@ -19,7 +19,7 @@ public:
                            const QStringList &options = {})
     {
         m_process.setChildProcessModifier([socket] { ::fcntl(int(socket), F_SETFD, 0); });
-        constexpr int kPidFileSize = 100;
+        constexpr int kPidFileSizeBytes = 100;
         m_process.start(QStringLiteral("sh"),
                         QStringList{QStringLiteral("-c"), QStringLiteral("echo; read line"),
                                     QStringLiteral("java"),
@@ -30,7 +30,7 @@ public:
         // when QProcess reports that the process has started.
         if (!m_process.waitForReadyRead() ||
             !writeFile(home + QStringLiteral("/wso2carbon.pid"),
-                       pidLine.leftJustified(kPidFileSize, '\0'), kPublicFileMode))
+                       pidLine.leftJustified(kPidFileSizeBytes, '\0'), kPublicFileMode))
             qFatal("cannot play the server of %s", qPrintable(home));
     }
     ~StandInServer()

@@ -8,27 +8,27 @@ using namespace Qt::StringLiterals;
 
 QString unpackedPacksFolder()
 {
-    const QString configuredFolder = qEnvironmentVariable("DAS_SETUP_STOCK");
-    const QDir folder(configuredFolder.isEmpty() ? sourceFolder() + u"/../shared/stock"_s
-                                                 : configuredFolder);
+    const QString folderFromEnvironment = qEnvironmentVariable("DAS_SETUP_STOCK");
+    const QDir folder(folderFromEnvironment.isEmpty() ? projectRootFolder() + u"/../shared/stock"_s
+                                                      : folderFromEnvironment);
     return folder.exists() ? folder.canonicalPath() : QString();
 }
 
 QStringList unpackedPackNames()
 {
     if (unpackedPacksFolder().isEmpty()) {
-        qInfo("Skipped in part: %s", kNoUnpackedPacksMessage);
+        qInfo("Skipped in part: %s", kMissingPacksMessage);
         return {};
     }
     return QDir(unpackedPacksFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
 }
 
-QString testFolder()
+QString testSourcesFolder()
 {
     return QStringLiteral(DAS_TEST_DIR);
 }
 
-QString sourceFolder()
+QString projectRootFolder()
 {
     return QStringLiteral(DAS_SOURCE_DIR);
 }

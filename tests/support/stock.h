@@ -5,7 +5,7 @@
 
 namespace das::test {
 
-inline constexpr char kNoUnpackedPacksMessage[] =
+inline constexpr char kMissingPacksMessage[] =
     "WSO2's original files are missing. Set DAS_SETUP_STOCK to a folder of unpacked product packs.";
 
 /// Returns the folder that contains WSO2's unpacked product packs: DAS_SETUP_STOCK if it is set,
@@ -18,10 +18,10 @@ QString unpackedPacksFolder();
 QStringList unpackedPackNames();
 
 /// Returns the absolute path of the project's `tests` folder.
-QString testFolder();
+QString testSourcesFolder();
 
 /// Returns the absolute path of the project's root folder.
-QString sourceFolder();
+QString projectRootFolder();
 
 } // namespace das::test
 
@@ -30,7 +30,7 @@ QString sourceFolder();
     do {                                                                                           \
         if (das::test::unpackedPacksFolder().isEmpty()) {                                          \
             if (qEnvironmentVariableIsSet("CI"))                                                   \
-                QFAIL(das::test::kNoUnpackedPacksMessage);                                         \
-            QSKIP(das::test::kNoUnpackedPacksMessage);                                             \
+                QFAIL(das::test::kMissingPacksMessage);                                            \
+            QSKIP(das::test::kMissingPacksMessage);                                                \
         }                                                                                          \
     } while (false)

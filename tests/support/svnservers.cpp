@@ -12,15 +12,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct CertificateKind {
+struct CertificateSpec {
     QString name;
     QString subject;
-    QString validityDays;
+    QString validityDaysArgument;
     bool isSignedByCa;
 };
 
 /// The certificates, in the order of the enum SvnServers::Certificate.
-const QList<CertificateKind> kCertificates{{u"good"_s, u"svn.test"_s, u"2"_s, true},
+const QList<CertificateSpec> kCertificates{{u"good"_s, u"svn.test"_s, u"2"_s, true},
                                            {u"unknown"_s, u"svn.test"_s, u"2"_s, false},
                                            {u"expired"_s, u"svn.test"_s, u"0"_s, true},
                                            {u"other"_s, u"other.test"_s, u"2"_s, true}};
@@ -32,10 +32,10 @@ const QStringList kOpenSslNewKeyArguments{u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
 
 SvnServers::SvnServers(QString password) : m_password(std::move(password))
 {
-    m_svnPort = freePort();
-    m_httpPort = freePort();
-    for (int &port : m_httpsPorts)
-        port = freePort();
+    m_svnPort = findFreePort();
+    m_httpPort = findFreePort();
+    for (int &port : m_httpsPortByCertificate)
+        port = findFreePort();
 }
 
 QString SvnServers::repository(const QString &name) const
@@ -114,20 +114,21 @@ void SvnServers::makeCertificates()
                                          u"-out"_s, file(u"ca.pem"_s), u"-subj"_s,
                                          u"/CN=Authority of the test"_s, u"-days"_s, u"2"_s} +
                                  kOpenSslNewKeyArguments);
-    for (const CertificateKind &kind : kCertificates) {
-        const QString key = file(kind.name + u".key"_s);
-        const QString request = file(kind.name + u".csr"_s);
+    for (const CertificateSpec &certificateSpec : kCertificates) {
+        const QString key = file(certificateSpec.name + u".key"_s);
+        const QString request = file(certificateSpec.name + u".csr"_s);
         runProgram(u"openssl"_s, QStringList{u"req"_s, u"-keyout"_s, key, u"-out"_s, request,
-                                             u"-subj"_s, u"/CN="_s + kind.subject} +
+                                             u"-subj"_s, u"/CN="_s + certificateSpec.subject} +
                                      kOpenSslNewKeyArguments);
-        m_apache.writeFile(u"names"_s, "subjectAltName=DNS:" + kind.subject.toUtf8());
-        const QStringList issuer = kind.isSignedByCa
+        m_apache.writeFile(u"names"_s, "subjectAltName=DNS:" + certificateSpec.subject.toUtf8());
+        const QStringList issuer = certificateSpec.isSignedByCa
                                        ? QStringList{u"-CA"_s, file(u"ca.pem"_s), u"-CAkey"_s,
                                                      file(u"ca.key"_s), u"-CAcreateserial"_s}
                                        : QStringList{u"-signkey"_s, key};
         runProgram(u"openssl"_s, QStringList{u"x509"_s, u"-req"_s, u"-in"_s, request, u"-out"_s,
-                                             file(kind.name + u".pem"_s), u"-days"_s,
-                                             kind.validityDays, u"-extfile"_s, file(u"names"_s)} +
+                                             file(certificateSpec.name + u".pem"_s), u"-days"_s,
+                                             certificateSpec.validityDaysArgument, u"-extfile"_s,
+                                             file(u"names"_s)} +
                                      issuer);
     }
 }
@@ -151,9 +152,9 @@ QByteArray SvnServers::apacheConfiguration() const
                                           "\n</Location>\n<Location /open/>\n" + davDirectives +
                                           "Require all granted\n</Location>\n";
     text += "Listen 127.0.0.1:" + QByteArray::number(m_httpPort) + '\n' + locationDirectives +
-            "Redirect permanent /moved " + http(u"repo/das"_s).toUtf8() + '\n';
+            "Redirect permanent /moved " + httpUrl(u"repo/das"_s).toUtf8() + '\n';
     for (qsizetype i = 0; i < kCertificates.size(); ++i) {
-        const QByteArray port = "127.0.0.1:" + QByteArray::number(m_httpsPorts[i]);
+        const QByteArray port = "127.0.0.1:" + QByteArray::number(m_httpsPortByCertificate[i]);
         const QByteArray name = kCertificates[i].name.toUtf8();
         text += "Listen " + port + " https\n<VirtualHost " + port +
                 ">\nSSLEngine on\n"
@@ -164,34 +165,34 @@ QByteArray SvnServers::apacheConfiguration() const
     return text;
 }
 
-QString SvnServers::svn(const QString &path) const
+QString SvnServers::svnUrl(const QString &path) const
 {
     return u"svn://svn.test:%1/%2"_s.arg(m_svnPort).arg(path);
 }
 
-QString SvnServers::http(const QString &path) const
+QString SvnServers::httpUrl(const QString &path) const
 {
     return u"http://svn.test:%1/svn/%2"_s.arg(m_httpPort).arg(path);
 }
 
-QString SvnServers::https(Certificate certificate, const QString &path) const
+QString SvnServers::httpsUrl(Certificate certificate, const QString &path) const
 {
-    return u"https://svn.test:%1/svn/%2"_s.arg(m_httpsPorts[certificate]).arg(path);
+    return u"https://svn.test:%1/svn/%2"_s.arg(m_httpsPortByCertificate[certificate]).arg(path);
 }
 
-QString SvnServers::open(const QString &path) const
+QString SvnServers::anonymousHttpUrl(const QString &path) const
 {
     return u"http://svn.test:%1/open/%2"_s.arg(m_httpPort).arg(path);
 }
 
-int SvnServers::portOf(const QString &scheme) const
+int SvnServers::portForScheme(const QString &scheme) const
 {
     if (scheme == "svn"_L1)
         return m_svnPort;
-    return scheme == "http"_L1 ? m_httpPort : m_httpsPorts[Good];
+    return scheme == "http"_L1 ? m_httpPort : m_httpsPortByCertificate[Valid];
 }
 
-QString SvnServers::sha256(Certificate certificate) const
+QString SvnServers::sha256Fingerprint(Certificate certificate) const
 {
     const QByteArray output =
         runProgram(u"openssl"_s,
@@ -200,7 +201,7 @@ QString SvnServers::sha256(Certificate certificate) const
     return QString::fromLatin1(output).section(u'=', 1).trimmed();
 }
 
-qsizetype SvnServers::requestCount(Certificate certificate) const
+qsizetype SvnServers::httpsRequestCount(Certificate certificate) const
 {
     QFile log(m_apache.path(kCertificates[certificate].name + u".log"_s));
     return log.open(QIODevice::ReadOnly) ? log.readAll().count('\n') : -1;
@@ -217,14 +218,14 @@ QString SvnServers::uuid() const
         .trimmed();
 }
 
-QByteArray SvnServers::latestRevision(const QString &name) const
+QByteArray SvnServers::latestRevision(const QString &repositoryName) const
 {
-    return runProgram(u"svnlook"_s, {u"youngest"_s, repository(name)}).trimmed();
+    return runProgram(u"svnlook"_s, {u"youngest"_s, repository(repositoryName)}).trimmed();
 }
 
-QByteArray SvnServers::runSvnadmin(const QString &command, const QString &name) const
+QByteArray SvnServers::runSvnadmin(const QString &command, const QString &repositoryName) const
 {
-    return runProgram(u"svnadmin"_s, {command, repository(name)}).trimmed();
+    return runProgram(u"svnadmin"_s, {command, repository(repositoryName)}).trimmed();
 }
 
 } // namespace das::test

@@ -17,7 +17,7 @@ class SvnServers {
 public:
     /// The kinds of TLS certificate: a valid one, and three that clients must reject. Apache has
     /// one HTTPS port for each kind.
-    enum Certificate : quint8 { Good, Unknown, Expired, WrongHostName };
+    enum Certificate : quint8 { Valid, UntrustedIssuer, Expired, WrongHostName };
 
     explicit SvnServers(QString password);
 
@@ -25,30 +25,30 @@ public:
     bool start();
     QByteArray output() const { return m_svnserve.output() + m_apache.output(); }
 
-    QString svn(const QString &path) const;
+    QString svnUrl(const QString &path) const;
     /// Returns an HTTP URL of `path`. Requests to this URL require basic authentication.
-    QString http(const QString &path) const;
-    QString https(Certificate certificate, const QString &path) const;
+    QString httpUrl(const QString &path) const;
+    QString httpsUrl(Certificate certificate, const QString &path) const;
     /// Returns an HTTP URL of `path` that requires no authentication.
-    QString open(const QString &path) const;
+    QString anonymousHttpUrl(const QString &path) const;
     /// Returns the port for `scheme`, which is "svn", "http" or "https".
-    int portOf(const QString &scheme) const;
+    int portForScheme(const QString &scheme) const;
 
     /// Returns the path of the CA certificate that clients should trust.
     QString caCertificateFile() const { return m_apache.path(QStringLiteral("ca.pem")); }
     /// Returns the certificate's SHA-256 fingerprint in the format of openssl: "AB:CD:...".
-    QString sha256(Certificate certificate) const;
+    QString sha256Fingerprint(Certificate certificate) const;
     /// Returns the number of HTTPS requests to the port that uses `certificate`. Returns -1 if
     /// Apache's log is unreadable.
-    qsizetype requestCount(Certificate certificate) const;
+    qsizetype httpsRequestCount(Certificate certificate) const;
     /// Returns an empty folder that clients can use as HOME.
     QString home() const;
 
     QString uuid() const;
-    /// Returns the latest revision number of the repository `name`.
-    QByteArray latestRevision(const QString &name) const;
-    /// Runs "svnadmin COMMAND" on the repository `name` and returns the output.
-    QByteArray runSvnadmin(const QString &command, const QString &name) const;
+    /// Returns the latest revision number of the repository `repositoryName`.
+    QByteArray latestRevision(const QString &repositoryName) const;
+    /// Runs "svnadmin COMMAND" on the repository `repositoryName` and returns the output.
+    QByteArray runSvnadmin(const QString &command, const QString &repositoryName) const;
 
 private:
     QString repository(const QString &name) const;
@@ -62,7 +62,7 @@ private:
     ServerProcess m_apache;
     int m_svnPort = 0;
     int m_httpPort = 0;
-    int m_httpsPorts[4] = {};
+    int m_httpsPortByCertificate[4] = {};
 };
 
 } // namespace das::test

@@ -32,7 +32,7 @@ SystemdContainer::~SystemdContainer()
         ::umount2(qPrintable(m_folder.filePath(mountPoint)), MNT_DETACH);
 }
 
-bool SystemdContainer::prepare()
+bool SystemdContainer::mountFileSystem()
 {
     const QString folder = m_folder.path();
     if (::unshare(CLONE_NEWNS) != 0 ||
@@ -60,11 +60,12 @@ bool SystemdContainer::boot()
     m_process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
     m_process.setStandardOutputFile(m_folder.filePath(u"console"_s));
     m_process.setProcessChannelMode(QProcess::MergedChannels);
-    m_process.start(u"sh"_s, {u"-c"_s,
-                              u"echo $$ >\"$1/cgroup.procs\" && exec unshare --mount --pid --fork "
-                              "--kill-child --net --uts --ipc --cgroup sh \"$2\" \"$3\""_s,
-                              u"sh"_s, cgroupFolder,
-                              testFolder() + u"/support/systemdcontainer.sh"_s, m_folder.path()});
+    m_process.start(u"sh"_s,
+                    {u"-c"_s,
+                     u"echo $$ >\"$1/cgroup.procs\" && exec unshare --mount --pid --fork "
+                     "--kill-child --net --uts --ipc --cgroup sh \"$2\" \"$3\""_s,
+                     u"sh"_s, cgroupFolder, testSourcesFolder() + u"/support/systemdcontainer.sh"_s,
+                     m_folder.path()});
     const QString unsharePid = QString::number(m_process.processId());
     return QTest::qWaitFor(
         [&] {

@@ -13,7 +13,7 @@ public:
 
     /// Mounts the container's file system, which only the calling thread can see. Returns false on
     /// failure, for example without root privileges.
-    bool prepare();
+    bool mountFileSystem();
     /// Boots the container and waits for its services. Returns false if that takes over 20 seconds.
     bool boot();
     /// Kills all processes in the container, like a power failure.

@@ -27,8 +27,9 @@ bool createsInsecureFile(const QByteArray &line)
 /// Returns whether the traced execve() call starts das-setup or das-setup-services.
 bool startsDasSetup(const QByteArray &line)
 {
-    static const QRegularExpression programPattern(u" execve\\(\"[^\"]*/das-setup(-services)?\""_s);
-    return programPattern.match(QString::fromUtf8(line)).hasMatch();
+    static const QRegularExpression dasSetupExecPattern(
+        u" execve\\(\"[^\"]*/das-setup(-services)?\""_s);
+    return dasSetupExecPattern.match(QString::fromUtf8(line)).hasMatch();
 }
 
 void parseTrace(const QByteArray &trace, TracedRun &run)
@@ -38,7 +39,7 @@ void parseTrace(const QByteArray &trace, TracedRun &run)
             if (!startsDasSetup(line))
                 run.execCalls.append(line);
         } else if (line.contains("write") && !line.contains("resumed>")) {
-            run.writes.append(line);
+            run.writeCalls.append(line);
         } else if (createsInsecureFile(line)) {
             run.insecureFileCreations.append(line);
         }
@@ -49,7 +50,7 @@ void parseTrace(const QByteArray &trace, TracedRun &run)
 
 TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
-                    const QString &straceFault)
+                    const QString &faultInjectionSpec)
 {
     // The strace log contains passwords, so write it to a folder that other users cannot read.
     const QTemporaryDir folder;
@@ -62,8 +63,8 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
         u"-s"_s, u"1000000"_s,
         u"-o"_s, tracePath,
         u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,rename"_s};
-    if (!straceFault.isEmpty())
-        straceCommand += {u"-e"_s, u"inject="_s + straceFault};
+    if (!faultInjectionSpec.isEmpty())
+        straceCommand += {u"-e"_s, u"inject="_s + faultInjectionSpec};
     QProcess process;
     QProcessEnvironment tracedEnvironment = environment;
     // Disable LeakSanitizer, because it does not work in a process that runs under strace.

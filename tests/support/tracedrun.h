@@ -16,13 +16,13 @@ struct TracedRun {
     /// The system calls that create files which other users can access.
     QList<QByteArray> insecureFileCreations;
     /// The write() system calls, with their target paths and data.
-    QList<QByteArray> writes;
+    QList<QByteArray> writeCalls;
 };
 
-/// Runs `program` under strace. `straceFault` is an optional fault injection in the syntax of
-/// strace, such as "rename:signal=KILL:when=3".
+/// Runs `program` under strace. `faultInjectionSpec` is an optional fault injection in the syntax
+/// of strace, such as "rename:signal=KILL:when=3".
 TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
-                    const QString &straceFault = {});
+                    const QString &faultInjectionSpec = {});
 
 } // namespace das::test

@@ -42,9 +42,9 @@ TreeEntry snapshotEntry(const QString &path)
 
 } // namespace
 
-Tree snapshotTree(const QString &folder)
+FolderSnapshot snapshotTree(const QString &folder)
 {
-    Tree tree;
+    FolderSnapshot tree;
     QDirIterator iterator(folder,
                           QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot,
                           QDirIterator::Subdirectories);
@@ -57,14 +57,14 @@ Tree snapshotTree(const QString &folder)
     return tree;
 }
 
-Tree withoutModificationTimes(Tree tree)
+FolderSnapshot withoutModificationTimes(FolderSnapshot tree)
 {
     for (TreeEntry &entry : tree)
         entry.modificationTimeNs = 0;
     return tree;
 }
 
-QString firstDifference(const Tree &actual, const Tree &expected)
+QString firstDifference(const FolderSnapshot &actual, const FolderSnapshot &expected)
 {
     for (auto entry = expected.cbegin(); entry != expected.cend(); ++entry) {
         const auto actualEntry = actual.constFind(entry.key());

@@ -19,15 +19,15 @@ struct TreeEntry {
 };
 
 /// A snapshot of a folder, keyed by relative path.
-using Tree = QMap<QString, TreeEntry>;
+using FolderSnapshot = QMap<QString, TreeEntry>;
 
 /// Takes a snapshot of everything below `folder`, except the das-setup-backup folders.
-Tree snapshotTree(const QString &folder);
+FolderSnapshot snapshotTree(const QString &folder);
 
 /// Returns `tree` without modification times, which differ between runs.
-Tree withoutModificationTimes(Tree tree);
+FolderSnapshot withoutModificationTimes(FolderSnapshot tree);
 
 /// Describes the first difference between two snapshots. Returns an empty string if they are equal.
-QString firstDifference(const Tree &actual, const Tree &expected);
+QString firstDifference(const FolderSnapshot &actual, const FolderSnapshot &expected);
 
 } // namespace das::test

@@ -26,7 +26,7 @@ sockaddr_in loopbackAddress(int port)
 } // namespace
 
 TruncatingProxy::TruncatingProxy(int serverPort, int byteLimit, bool closesAtLimit)
-    : m_remainingBytes(byteLimit),
+    : m_bytesUntilLimit(byteLimit),
       m_closesAtLimit(closesAtLimit)
 {
     sockaddr_in address = loopbackAddress(0);
@@ -74,7 +74,7 @@ void TruncatingProxy::forward(int client, int server)
     char buffer[4096];
     while (!m_isStopping) {
         pollfd pollRequest[2] = {{client, POLLIN, 0},
-                                 {server, short(m_remainingBytes > 0 ? POLLIN : 0), 0}};
+                                 {server, short(m_bytesUntilLimit > 0 ? POLLIN : 0), 0}};
         if (::poll(pollRequest, 2, 20) <= 0)
             continue;
         if (pollRequest[0].revents != 0) {
@@ -84,14 +84,14 @@ void TruncatingProxy::forward(int client, int server)
             ::send(server, buffer, size_t(count), MSG_NOSIGNAL);
         }
         if ((pollRequest[1].revents & POLLIN) != 0) {
-            const int maxBytes = std::min<int>(sizeof buffer, std::max<int>(1, m_remainingBytes));
+            const int maxBytes = std::min<int>(sizeof buffer, std::max<int>(1, m_bytesUntilLimit));
             const ssize_t count = ::recv(server, buffer, size_t(maxBytes), 0);
             if (count <= 0)
                 return;
             ::send(client, buffer, size_t(count), MSG_NOSIGNAL);
-            m_remainingBytes -= int(count);
+            m_bytesUntilLimit -= int(count);
         }
-        if (m_closesAtLimit && m_remainingBytes <= 0)
+        if (m_closesAtLimit && m_bytesUntilLimit <= 0)
             return;
     }
 }

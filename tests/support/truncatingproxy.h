@@ -22,7 +22,7 @@ private:
     void serve(int serverPort);
     void forward(int client, int server);
 
-    std::atomic<int> m_remainingBytes;
+    std::atomic<int> m_bytesUntilLimit;
     bool m_closesAtLimit;
     int m_listeningSocket = -1;
     int m_port = 0;

@@ -83,7 +83,7 @@ QList<QDomNode> matchingChildren(const QDomNode &domNode, const XmlPathStep &ste
     return matchingNodes;
 }
 
-Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
+Result<QStringList> valuesAtXmlPath(const QDomDocument &xml, const QString &path)
 {
     const Result<QList<XmlPathStep>> pathSteps = parsePath(path);
     if (!pathSteps)
@@ -126,11 +126,12 @@ QString unescapeProperty(const QString &text)
 /// Parses a properties file like java.util.Properties. If a key is repeated, the last value wins.
 QMap<QString, QString> parseProperties(const QByteArray &bytes)
 {
-    static const QRegularExpression lineContinuation(uR"((?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*)"_s);
+    static const QRegularExpression lineContinuationPattern(
+        uR"((?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*)"_s);
     static const QRegularExpression propertyPattern(
         uR"(^[ \t\f]*((?:\\.|[^\\ \t\f:=])+)(?:[ \t\f]*[:=]|[ \t\f]|$)[ \t\f]*(.*)$)"_s);
     QMap<QString, QString> entries;
-    const QString text = QString::fromLatin1(bytes).replace(lineContinuation, u"\\1"_s);
+    const QString text = QString::fromLatin1(bytes).replace(lineContinuationPattern, u"\\1"_s);
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     const QStringList lines = text.split(lineEnd);
     for (const QString &line : lines) {
@@ -166,11 +167,11 @@ Result<QByteArray> runShell(const QStringList &arguments, const QProcessEnvironm
 
 /// Returns the arguments and environment variables that the launcher passes to java. The launcher
 /// is run with a fake java that prints them.
-Result<QStringList> javaArguments(const QByteArray &launcher)
+Result<QStringList> javaArguments(const QByteArray &launcherScript)
 {
     const QTemporaryDir home;
     const QString script = home.filePath(u"bin/wso2server.sh"_s);
-    if (!writeExecutable(script, launcher) ||
+    if (!writeExecutable(script, launcherScript) ||
         !writeExecutable(home.filePath(u"bin/java"_s), "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\n"))
         return fail(u"could not write the launcher"_s, script);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -181,9 +182,9 @@ Result<QStringList> javaArguments(const QByteArray &launcher)
     return QString::fromUtf8(*output).split(u'\n', Qt::SkipEmptyParts);
 }
 
-Result<QStringList> launcherOptionValues(const QByteArray &launcher, const QString &option)
+Result<QStringList> launcherOptionValues(const QByteArray &launcherScript, const QString &option)
 {
-    const Result<QStringList> arguments = javaArguments(launcher);
+    const Result<QStringList> arguments = javaArguments(launcherScript);
     if (!arguments)
         return tl::unexpected(arguments.error());
     QStringList values;
@@ -198,7 +199,7 @@ Result<QStringList> launcherOptionValues(const QByteArray &launcher, const QStri
 
 Result<QList<ExpectedValue>> readValueTable(const QString &name)
 {
-    QFile file(testFolder() + u"/data/values/"_s + name + u".txt"_s);
+    QFile file(testSourcesFolder() + u"/data/values/"_s + name + u".txt"_s);
     if (!file.open(QFile::ReadOnly))
         return fail(file.errorString(), file.fileName());
     QList<ExpectedValue> table;
@@ -231,7 +232,7 @@ Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const
     const Result<QDomDocument> xml = parseXml(file, bytes);
     if (!xml)
         return tl::unexpected(xml.error());
-    return xmlValues(*xml, place);
+    return valuesAtXmlPath(*xml, place);
 }
 
 Result<> checkSyntax(const QString &file, const QByteArray &bytes)

@@ -25,7 +25,7 @@ struct ExpectedValue {
 
 /// Marks a table row that lists the names of the files that are expected to change in a folder,
 /// instead of configuration values.
-inline constexpr QStringView kChangedFilesMarker = u"(changed files)";
+inline constexpr QStringView kChangedFilesKeyword = u"(changed files)";
 
 /// Reads the expected settings from tests/data/values/NAME.txt. Fails if the file is unreadable or
 /// a row is malformed.

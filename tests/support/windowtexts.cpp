@@ -40,16 +40,16 @@ public:
     {
     }
 
-    void addText(const QString &text, const QString &kind)
+    void addText(const QString &text, const QString &textKind)
     {
         if (!text.trimmed().isEmpty())
-            texts.append({text, m_widgetDescription + u", "_s + kind});
+            texts.append({text, m_widgetDescription + u", "_s + textKind});
     }
     void addItemModelTexts(const QAbstractItemModel &model, const QModelIndex &parent,
-                           bool hasHeader)
+                           bool hasColumnHeaders)
     {
         for (int column = 0; column < model.columnCount(parent); ++column) {
-            if (hasHeader)
+            if (hasColumnHeaders)
                 addText(model.headerData(column, Qt::Horizontal).toString(), u"header"_s);
             for (int row = 0; row < std::min(model.rowCount(parent), kMaxInspectedRows); ++row) {
                 const QModelIndex index = model.index(row, column, parent);
@@ -153,15 +153,16 @@ QList<WindowText> truncatedTexts(QWidget &window)
 QList<WindowText> duplicateMnemonics(QWidget &window)
 {
     QHash<QKeySequence, QString> textByMnemonic;
-    QList<WindowText> duplicates;
-    const auto recordMnemonic = [&textByMnemonic, &duplicates](const QString &text,
-                                                               const QWidget &widget) {
+    QList<WindowText> textsWithReusedMnemonic;
+    const auto recordMnemonic = [&textByMnemonic, &textsWithReusedMnemonic](const QString &text,
+                                                                            const QWidget &widget) {
         const QKeySequence mnemonic = QKeySequence::mnemonic(text);
         if (mnemonic.isEmpty())
             return;
         if (textByMnemonic.contains(mnemonic))
-            duplicates.append({text, mnemonic.toString() + u" of "_s + widget.objectName() +
-                                         u" is also that of "_s + textByMnemonic[mnemonic]});
+            textsWithReusedMnemonic.append({text, mnemonic.toString() + u" of "_s +
+                                                      widget.objectName() + u" is also that of "_s +
+                                                      textByMnemonic[mnemonic]});
         textByMnemonic.insert(mnemonic, text);
     };
     for (const QWidget *widget : visibleWidgets(window)) {
@@ -175,7 +176,7 @@ QList<WindowText> duplicateMnemonics(QWidget &window)
                 recordMnemonic(tabs->tabText(i), *widget);
         }
     }
-    return duplicates;
+    return textsWithReusedMnemonic;
 }
 
 } // namespace das::test

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
                            const QString & /*fileCategory*/, const PathCallback &answer)
 {
-    shown.append(title);
+    shownTexts.append(title);
     if (!path.isEmpty())
         answer(path);
 }
@@ -26,7 +26,7 @@ void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
                            const QString & /*fileCategory*/, const QString & /*proposal*/,
                            const PathCallback &answer)
 {
-    shown.append(title);
+    shownTexts.append(title);
     if (!path.isEmpty())
         answer(path);
 }
@@ -34,22 +34,22 @@ void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
 void FakeDialogs::chooseFolder(const QString &title, const QString & /*fileCategory*/,
                                const PathCallback &answer)
 {
-    shown.append(title);
+    shownTexts.append(title);
     if (!path.isEmpty())
         answer(path);
 }
 
 void FakeDialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer)
 {
-    shown.append(planName);
-    answer(saveAnswer);
+    shownTexts.append(planName);
+    answer(savePromptAnswer);
 }
 
 void FakeDialogs::ask(const QString &text, const QString & /*detail*/, const QString & /*yes*/,
                       const QString & /*no*/, const std::function<void(bool)> &answer)
 {
-    shown.append(text);
-    answer(yesAnswer);
+    shownTexts.append(text);
+    answer(shouldAcceptQuestions);
 }
 
 void FakeDialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
@@ -61,7 +61,7 @@ void FakeDialogs::confirm(const QString &text, const QString &detail, const QStr
 
 void FakeDialogs::showText(const QString &text, const QString &detail)
 {
-    shown.append(text + u": "_s + detail);
+    shownTexts.append(text + u": "_s + detail);
 }
 
 void FakeDialogs::showHelp(const QString &title, const QString &text,
@@ -70,10 +70,10 @@ void FakeDialogs::showHelp(const QString &title, const QString &text,
     QStringList lines{title + u": "_s + text};
     for (const FieldHelp &field : fields)
         lines.append(field.label + u": "_s + field.text);
-    shown.append(lines.join(u'\n'));
+    shownTexts.append(lines.join(u'\n'));
 }
 
-PrivateSettings::PrivateSettings()
+TemporarySettings::TemporarySettings()
 {
     // Redirect HOME, so that the wizard does not find jars in the user's real Downloads folder.
     qputenv("HOME", m_folder.path().toLocal8Bit());
@@ -104,8 +104,8 @@ void WizardDriver::fill(const QString &name, const QString &text)
     if (field == nullptr)
         return;
     field->setFocus();
-    if (auto *edit = qobject_cast<QLineEdit *>(field))
-        edit->selectAll();
+    if (auto *lineEdit = qobject_cast<QLineEdit *>(field))
+        lineEdit->selectAll();
     else if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(field))
         spinBox->selectAll();
     if (text.isEmpty())
@@ -126,7 +126,7 @@ void WizardDriver::next()
     click(u"nextButton"_s);
 }
 
-void WizardDriver::back()
+void WizardDriver::clickBack()
 {
     click(u"backButton"_s);
 }

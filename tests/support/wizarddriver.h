@@ -27,8 +27,8 @@ public:
     void chooseFolder(const QString &title, const QString &fileCategory,
                       const PathCallback &answer) override;
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;
-    void ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
-             const std::function<void(bool)> &answer) override;
+    void ask(const QString &text, const QString &detail, const QString &acceptText,
+             const QString &rejectText, const std::function<void(bool)> &answer) override;
     void confirm(const QString &text, const QString &detail, const QString &acceptText,
                  const QString &rejectText, const std::function<void(bool)> &callback) override;
     void showText(const QString &text, const QString &detail) override;
@@ -36,17 +36,17 @@ public:
                   const QList<FieldHelp> &fields) override;
 
     QString path; ///< The answer to file and folder dialogs. An empty path cancels the dialog.
-    SaveAnswer saveAnswer = SaveAnswer::KeepEditing;
-    bool yesAnswer = true;
-    QStringList shown;         ///< The titles or texts of all dialogs that were requested.
+    SaveAnswer savePromptAnswer = SaveAnswer::KeepEditing;
+    bool shouldAcceptQuestions = true;
+    QStringList shownTexts;    ///< The titles or texts of all dialogs that were requested.
     QStringList confirmations; ///< The texts of the questions that were asked with confirm().
 };
 
 /// Redirects the program's settings and data to a temporary folder. Create this object before any
 /// code reads the settings.
-class PrivateSettings {
+class TemporarySettings {
 public:
-    PrivateSettings();
+    TemporarySettings();
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
 
@@ -64,7 +64,7 @@ public:
     PlanSession &session() { return m_session; }
     SetupWizard &wizard() { return m_wizard; }
     FakeDialogs &dialogs() { return m_dialogs; }
-    PrivateSettings &files() { return m_settings; }
+    TemporarySettings &files() { return m_settings; }
 
     /// Returns the widget with the object name `name`, searching the current page first. Fails the
     /// test and returns nullptr if no such widget exists.
@@ -81,7 +81,7 @@ public:
     void fill(const QString &name, const QString &text);
     void click(const QString &name);
     void next();
-    void back();
+    void clickBack();
     bool isNextEnabled();
     QString step() const { return m_wizard.currentStepId(); }
     /// Returns the text next to the Next button that explains why it is disabled; may be empty.
@@ -92,7 +92,7 @@ public:
 private:
     QWidget *findWidget(const QString &name);
 
-    PrivateSettings m_settings;
+    TemporarySettings m_settings;
     PlanSession m_session;
     FakeDialogs m_dialogs;
     SetupWizard m_wizard;

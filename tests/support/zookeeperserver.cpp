@@ -61,7 +61,7 @@ private:
 
 bool ZooKeeperServer::start(const Member &member)
 {
-    m_id = member.id;
+    m_memberId = member.id;
     QDir(m_process.folder()).mkdir(u"data"_s);
     m_process.writeFile(u"data/myid"_s, QByteArray::number(member.id));
     m_process.writeFile(u"zoo.cfg"_s, "tickTime=500\ninitLimit=20\nsyncLimit=10\n"

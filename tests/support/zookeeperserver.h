@@ -22,7 +22,7 @@ public:
 
     /// Starts the server and returns whether it accepts connections.
     bool start(const Member &member);
-    QString host() const { return QStringLiteral("127.0.0.%1").arg(m_id); }
+    QString host() const { return QStringLiteral("127.0.0.%1").arg(m_memberId); }
     void kill() { m_process.kill(); }
     /// Suspends the server process with SIGSTOP until thaw() is called.
     void freeze();
@@ -30,7 +30,7 @@ public:
     QByteArray output() const { return m_process.output(); }
 
 private:
-    int m_id = 1;
+    int m_memberId = 1;
     ServerProcess m_process;
 };
 

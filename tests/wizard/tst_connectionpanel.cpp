@@ -25,10 +25,10 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
+using test::FakeCheckResult;
+using test::fakeProbeTask;
 using test::hangingTask;
 using test::ResultSemaphore;
-using test::ScriptedCheck;
-using test::scriptedTask;
 
 namespace {
 
@@ -41,7 +41,7 @@ const QString kButton = u"testConnectionButton"_s;
 const QString kStatus = u"testConnectionStatus"_s;
 
 /// What the pictures of the Databases page show.
-QList<ScriptedCheck> mysqlScript()
+QList<FakeCheckResult> mysqlScript()
 {
     return {{u"Server"_s, Passed, u"MySQL 5.7.44 on 192.0.2.53:3306"_s},
             {u"Sign-in"_s, Passed, u"root may create databases and tables"_s},
@@ -57,15 +57,16 @@ QList<ScriptedCheck> mysqlScript()
              {{u"advised"_s, 2200}}}};
 }
 
-ProbeTask mysqlTask(const QList<ScriptedCheck> &script, const ResultSemaphore &gate = {})
+ProbeTask mysqlTask(const QList<FakeCheckResult> &script, const ResultSemaphore &gate = {})
 {
-    return scriptedTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script,
-                        gate);
+    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script,
+                         gate);
 }
 
-ProbeTask memberTask(const QString &host, const QList<ScriptedCheck> &script)
+ProbeTask memberTask(const QString &host, const QList<FakeCheckResult> &script)
 {
-    return scriptedTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s, script);
+    return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+                         script);
 }
 
 /// The wizard on one of its pages, in whose plan these are the things to test.
@@ -210,7 +211,7 @@ private slots:
         QFETCH(const QString, step);
         QFETCH(const QString, probe);
         QFETCH(const QString, field);
-        Window window(step, {scriptedTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
+        Window window(step, {fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
         window.driver.session().setSecrets({});
         window.driver.click(kButton);
         QCOMPARE(QApplication::focusWidget(), window.driver.find(field));
@@ -243,7 +244,7 @@ private slots:
         QList<ProbeTask> tasks;
         for (const QString &probe :
              {u"databases"_s, u"zookeeper"_s, u"hbase"_s, u"hdfs"_s, u"svn"_s, u"hosts"_s})
-            tasks.append(scriptedTask(probe, u"x:1"_s, {}, {{u"Server"_s}}));
+            tasks.append(fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}}));
         Window window(step, tasks);
         QTest::keyClick(&window.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
         QStringList tested;
@@ -271,14 +272,14 @@ private slots:
                 return Result<QStringList>(QStringList{u"metrics"_s});
             });
         window.test();
-        window.driver.dialogs().yesAnswer = false;
+        window.driver.dialogs().shouldAcceptQuestions = false;
         const QString create = u"createDatabasesButton"_s;
         QCOMPARE(window.driver.find<QPushButton>(create)->text(), u"&Create 3 databases..."_s);
         window.driver.click(create);
-        QCOMPARE(window.driver.dialogs().shown,
+        QCOMPARE(window.driver.dialogs().shownTexts,
                  QStringList{u"Create 3 databases on 192.0.2.53?"_s});
         QCOMPARE(window.button(), u"Test again"_s);
-        window.driver.dialogs().yesAnswer = true;
+        window.driver.dialogs().shouldAcceptQuestions = true;
         window.driver.click(create);
         QCOMPARE(window.status(), u"Creating the databases. You can keep working."_s);
         QTRY_VERIFY(window.status().startsWith("Tested at"_L1)); // which shows what is there now
@@ -413,12 +414,12 @@ private slots:
              memberTask(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
              memberTask(u"zk3"_s, {{u"Server"_s, Failed, u"zk3:2181 did not respond within 3 s"_s,
                                     u"The quorum holds with two of three"_s}}),
-             scriptedTask(u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
-                          {{u"Version"_s, Passed, u"HBase 1.1.2"_s},
-                           {u"Master"_s, Passed, u"The active master is master:60000"_s}}),
-             scriptedTask(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
-                          {{u"Safe mode"_s, Warned, u"master:9000 is in safe mode"_s,
-                            u"Start DAS when it has left"_s}})});
+             fakeProbeTask(u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
+                           {{u"Version"_s, Passed, u"HBase 1.1.2"_s},
+                            {u"Master"_s, Passed, u"The active master is master:60000"_s}}),
+             fakeProbeTask(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
+                           {{u"Safe mode"_s, Warned, u"master:9000 is in safe mode"_s,
+                             u"Start DAS when it has left"_s}})});
         window.test();
         const QStringList texts = window.texts();
         for (const QString &text :
@@ -445,9 +446,9 @@ private slots:
     {
         QList<ProbeTask> tasks;
         for (int i = 0; i < 9; ++i)
-            tasks.append(scriptedTask(u"hosts"_s, u"receiver%1"_s.arg(i), u"nodes/%1/ip"_s.arg(i),
-                                      {{u"Name"_s, i == 1 ? Warned : Passed,
-                                        u"resolves %1"_s.arg(i), u"Look into the hosts file"_s}}));
+            tasks.append(fakeProbeTask(u"hosts"_s, u"receiver%1"_s.arg(i), u"nodes/%1/ip"_s.arg(i),
+                                       {{u"Name"_s, i == 1 ? Warned : Passed,
+                                         u"resolves %1"_s.arg(i), u"Look into the hosts file"_s}}));
         Window window(u"nodes"_s, tasks);
         window.driver.click(u"testNamesButton"_s);
         const auto told = [&window] {
@@ -466,13 +467,13 @@ private slots:
     {
         Window window(
             u"deployment-synchronizer"_s,
-            {scriptedTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                          {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},
-                           {u"Sign-in"_s, Passed, u"das may sign in"_s},
-                           {u"Repository"_s, Passed, u"A repository, revision 4711"_s},
-                           {u"Committing"_s, Failed, u"das may not commit"_s,
-                            u"Give the account write access"_s},
-                           {u"Version"_s, Skipped, u"Needs the right to commit"_s}})});
+            {fakeProbeTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
+                           {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},
+                            {u"Sign-in"_s, Passed, u"das may sign in"_s},
+                            {u"Repository"_s, Passed, u"A repository, revision 4711"_s},
+                            {u"Committing"_s, Failed, u"das may not commit"_s,
+                             u"Give the account write access"_s},
+                            {u"Version"_s, Skipped, u"Needs the right to commit"_s}})});
         window.driver.wizard().resize(1024, 700);
         window.driver.find(kButton)->setFocus();
         window.test();

@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptedCheck;
-using test::scriptedTask;
+using test::FakeCheckResult;
+using test::fakeProbeTask;
 
 namespace {
 
@@ -19,14 +19,15 @@ constexpr auto Warned = ProbeStatus::Warned;
 constexpr auto Failed = ProbeStatus::Failed;
 constexpr auto Skipped = ProbeStatus::Skipped;
 
-ProbeTask mysqlTask(const QList<ScriptedCheck> &script)
+ProbeTask mysqlTask(const QList<FakeCheckResult> &script)
 {
-    return scriptedTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script);
+    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script);
 }
 
-ProbeTask memberTask(const QString &host, const QList<ScriptedCheck> &script)
+ProbeTask memberTask(const QString &host, const QList<FakeCheckResult> &script)
 {
-    return scriptedTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s, script);
+    return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+                         script);
 }
 
 ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeStatus> &statuses)

@@ -12,8 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
+using test::fakeProbeTask;
 using test::ResultSemaphore;
-using test::scriptedTask;
 
 namespace {
 
@@ -38,13 +38,13 @@ struct Scene {
     {
         tests().setTaskFactory([this](const ProbeInput &input) {
             QList<ProbeTask> tasks{
-                scriptedTask(u"databases"_s, input.plan.connection().host + u":3306"_s,
-                             u"connections/main/host"_s,
-                             {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signIn}}, gate)};
+                fakeProbeTask(u"databases"_s, input.plan.connection().host + u":3306"_s,
+                              u"connections/main/host"_s,
+                              {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signIn}}, gate)};
             for (const QString &host : input.plan.eventStore.zookeeperQuorum)
-                tasks.append(scriptedTask(u"zookeeper"_s, host + u":2181"_s,
-                                          u"eventStore/zookeeperQuorum"_s,
-                                          {{u"Session"_s, ProbeStatus::Passed}}));
+                tasks.append(fakeProbeTask(u"zookeeper"_s, host + u":2181"_s,
+                                           u"eventStore/zookeeperQuorum"_s,
+                                           {{u"Session"_s, ProbeStatus::Passed}}));
             return tasks;
         });
     }
@@ -190,9 +190,9 @@ private slots:
         Scene scene;
         scene.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
-                scriptedTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
-                scriptedTask(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
-                             {{u"Name"_s, ProbeStatus::Failed}})};
+                fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
+                fakeProbeTask(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
+                              {{u"Name"_s, ProbeStatus::Failed}})};
         });
         QCOMPARE(scene.counts().notPassedCount, 0);
         scene.test();
@@ -206,7 +206,7 @@ private slots:
         scene.tests().setTaskFactory([&made](const ProbeInput &) {
             ++made;
             return QList<ProbeTask>{
-                scriptedTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
+                fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
         });
         scene.test();
         const int before = made;

@@ -24,7 +24,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Screen = test::PageOnScreen<DatabasesPage>;
+using Screen = test::ShownPageFixture<DatabasesPage>;
 using Column = DatabaseModel::Column;
 
 namespace {
@@ -226,7 +226,7 @@ void TestDatabasesPage::cancelled_jar_dialog_changes_nothing()
 {
     const Screen screen;
     screen.click("mysqlDriverJarButton");
-    QCOMPARE(screen.dialogs.shown.size(), 1);
+    QCOMPARE(screen.dialogs.shownTexts.size(), 1);
     QVERIFY(!screen.session.isModified());
 }
 
@@ -477,7 +477,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
                             {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
     ConnectionTests &tests = ConnectionTests::of(screen.session);
     tests.setTaskFactory([found](const ProbeInput &) {
-        return QList<ProbeTask>{test::scriptedTask(
+        return QList<ProbeTask>{test::fakeProbeTask(
             kDatabaseProbe, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, found}})};
     });
@@ -502,7 +502,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     Screen screen;
     ConnectionTests &tests = ConnectionTests::of(screen.session);
     tests.setTaskFactory([](const ProbeInput &) {
-        return QList<ProbeTask>{test::scriptedTask(
+        return QList<ProbeTask>{test::fakeProbeTask(
             kDatabaseProbe, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
             {{u"Reachable"_s, ProbeStatus::Failed}, {u"Databases"_s, ProbeStatus::Skipped}})};
     });

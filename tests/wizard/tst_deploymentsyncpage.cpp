@@ -10,7 +10,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Screen = test::PageOnScreen<DeploymentSyncPage>;
+using Screen = test::ShownPageFixture<DeploymentSyncPage>;
 
 class TestDeploymentSyncPage : public QObject {
     Q_OBJECT

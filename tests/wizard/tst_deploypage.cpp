@@ -24,7 +24,7 @@ using test::WizardDriver;
 namespace {
 
 /// Path below the folder and bytes of every file.
-QMap<QString, QByteArray> filesIn(const QString &folder)
+QMap<QString, QByteArray> readFilesBelow(const QString &folder)
 {
     QMap<QString, QByteArray> files;
     QDirIterator found(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
@@ -105,9 +105,9 @@ private slots:
             test::runCliCommand({u"bundle"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s),
                                  u"--secrets"_s, secrets.fileName()});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        const QMap<QString, QByteArray> written = filesIn(sample.path(u"wizard"_s));
+        const QMap<QString, QByteArray> written = readFilesBelow(sample.path(u"wizard"_s));
         QCOMPARE_GT(written.size(), 7);
-        QCOMPARE(written, filesIn(sample.path(u"cli"_s)));
+        QCOMPARE(written, readFilesBelow(sample.path(u"cli"_s)));
     }
 
     void whole_packs_equal_those_from_the_command_line()
@@ -127,7 +127,7 @@ private slots:
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        QCOMPARE(filesIn(sample.path(u"wizard"_s)), filesIn(sample.path(u"cli"_s)));
+        QCOMPARE(readFilesBelow(sample.path(u"wizard"_s)), readFilesBelow(sample.path(u"cli"_s)));
     }
 
     void whole_packs_need_a_zip_as_source()
@@ -159,9 +159,9 @@ private slots:
         const test::CliRun run =
             test::runCliCommand({u"ansible"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s)});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        const QMap<QString, QByteArray> written = filesIn(sample.path(u"wizard"_s));
+        const QMap<QString, QByteArray> written = readFilesBelow(sample.path(u"wizard"_s));
         QVERIFY(written.contains(u"site.yml"_s));
-        QCOMPARE(written, filesIn(sample.path(u"cli"_s)));
+        QCOMPARE(written, readFilesBelow(sample.path(u"cli"_s)));
         // The table promises what is there.
         for (int row = 0; row < model->rowCount(); ++row) {
             const QString name = model->index(row, DeployModel::NameColumn).data().toString();
@@ -208,17 +208,17 @@ private slots:
         QFile file(out + u'/' + privateFile);
         QVERIFY(file.open(QIODevice::Append) && file.write("# first\n") > 0);
         file.close();
-        const QMap<QString, QByteArray> first = filesIn(out);
+        const QMap<QString, QByteArray> first = readFilesBelow(out);
 
         sample.driver.session().start(plan, true); // Another new plan for the same hosts.
-        sample.driver.dialogs().yesAnswer = false;
+        sample.driver.dialogs().shouldAcceptQuestions = false;
         create(u"second"_s);
         QCOMPARE(questions.size(), 1);
-        QCOMPARE(filesIn(out), first);
+        QCOMPARE(readFilesBelow(out), first);
 
-        sample.driver.dialogs().yesAnswer = true;
+        sample.driver.dialogs().shouldAcceptQuestions = true;
         create(u"second"_s);
-        const QMap<QString, QByteArray> second = filesIn(out);
+        const QMap<QString, QByteArray> second = readFilesBelow(out);
         QVERIFY(second[privateFile] != first[privateFile]);
         QCOMPARE(second[privateFile + u'~'], first[privateFile]);
     }

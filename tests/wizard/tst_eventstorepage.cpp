@@ -13,7 +13,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Screen = test::PageOnScreen<EventStorePage>;
+using Screen = test::ShownPageFixture<EventStorePage>;
 
 class TestEventStorePage : public QObject {
     Q_OBJECT

@@ -27,9 +27,9 @@ struct Driver : test::WizardDriver {
 
     QString help()
     {
-        dialogs().shown.clear();
+        dialogs().shownTexts.clear();
         QTest::keyClick(&wizard(), Qt::Key_F1);
-        return dialogs().shown.value(0);
+        return dialogs().shownTexts.value(0);
     }
 };
 

@@ -64,7 +64,7 @@ public:
     }
     QString homes() const { return m_folder.filePath(u"homes"_s); }
     QString home(const QString &node) const { return homes() + u'/' + node; }
-    QString planFile() const { return test::samplePlanFile(m_folder.path()); }
+    QString planFile() const { return test::samplePlanPath(m_folder.path()); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
     QString detail() { return driver.find<QLabel>(u"writeDetail"_s)->text(); }
@@ -90,7 +90,7 @@ public:
     }
 
     ClusterPlan plan;
-    test::Tree stock;
+    test::FolderSnapshot stock;
     QTemporaryDir m_folder;
     WizardDriver driver;
 };
@@ -126,7 +126,7 @@ private slots:
         WizardWithHomes sample;
         sample.givePasswords();
         sample.write();
-        const test::Tree first = test::snapshotTree(sample.homes());
+        const test::FolderSnapshot first = test::snapshotTree(sample.homes());
         sample.driver.session().update(u"domain"_s,
                                        [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
@@ -138,13 +138,13 @@ private slots:
         sample.driver.saveScreenshot(u"backups"_s);
         QCOMPARE(sample.page()->status().summary.section(u',', 0, 0), u"7 nodes"_s);
 
-        sample.driver.dialogs().yesAnswer = false;
+        sample.driver.dialogs().shouldAcceptQuestions = false;
         sample.driver.click(u"restoreButton"_s);
         QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
         QVERIFY(!sample.page()->blocksNavigation());
 
-        sample.driver.dialogs().yesAnswer = true;
-        for (const test::Tree &expected : {first, sample.stock}) {
+        sample.driver.dialogs().shouldAcceptQuestions = true;
+        for (const test::FolderSnapshot &expected : {first, sample.stock}) {
             sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
             sample.driver.click(u"restoreButton"_s);
             QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->blocksNavigation(),
@@ -227,18 +227,18 @@ private slots:
 
     void running_server_needs_confirmation()
     {
-        DAS_STARTS_PROGRAMS();
+        DAS_SKIP_UNDER_TSAN();
         WizardWithHomes sample;
         sample.givePasswords();
         // Started after the homes were read.
         const test::StandInServer server(sample.home(u"analyzer1"_s));
         sample.stock = test::snapshotTree(sample.homes());
-        sample.driver.dialogs().yesAnswer = false;
+        sample.driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!sample.page()->validatePage());
         QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"1 server is running"_s));
         QVERIFY(!sample.page()->blocksNavigation());
         QCOMPARE(sample.difference(), QString());
-        sample.driver.dialogs().yesAnswer = true;
+        sample.driver.dialogs().shouldAcceptQuestions = true;
         sample.write();
     }
 
@@ -324,9 +324,9 @@ private slots:
         QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
         QTRY_COMPARE_WITH_TIMEOUT(sample.difference(), QString(), test::kBackgroundWorkTimeoutMs);
-        sample.driver.dialogs().shown.clear();
+        sample.driver.dialogs().shownTexts.clear();
         restore.offerLeftBehind(sample.driver.dialogs());
-        QVERIFY(sample.driver.dialogs().shown.isEmpty());
+        QVERIFY(sample.driver.dialogs().shownTexts.isEmpty());
     }
 
     void running_deployment_is_recorded_for_the_next_start()

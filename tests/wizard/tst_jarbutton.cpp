@@ -26,9 +26,9 @@ private slots:
         QVERIFY(driver.wizard().goToStep(u"databases"_s));
         QTRY_VERIFY(!driver.session().packs().jars.inPlan.isEmpty()); // the first look is over
 
-        driver.dialogs().yesAnswer = false;
+        driver.dialogs().shouldAcceptQuestions = false;
         driver.click(u"downloadJarsButton"_s);
-        QTRY_VERIFY(driver.dialogs().shown.join(u' ').contains("Downloads folder"_L1));
+        QTRY_VERIFY(driver.dialogs().shownTexts.join(u' ').contains("Downloads folder"_L1));
         const QString jar = QDir::home().filePath(u"Downloads/postgresql-42.2.29.jar"_s);
         const auto zip = zipOf(
             {{u"META-INF/MANIFEST.MF"_s, "Manifest-Version: 1.0\n"}, {u"org/A.class"_s, "x"}});

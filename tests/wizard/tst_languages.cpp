@@ -56,7 +56,7 @@ public:
         look(wizard, u"nodes"_s);
     }
 
-    test::PrivateSettings settings;
+    test::TemporarySettings settings;
     PlanSession session;
 };
 
@@ -204,7 +204,7 @@ private slots:
 
     void unknown_language_falls_back_to_english()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         QSettings().setValue(u"window/language"_s, u"xx"_s);
         applySavedLanguage();
         QCOMPARE(SetupWizard::tr("Saved"), u"Saved"_s);

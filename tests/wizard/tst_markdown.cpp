@@ -17,9 +17,9 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::HostileField;
 using test::HostileValue;
 using test::kHarmlessValue;
+using test::PlanTextField;
 
 namespace {
 
@@ -64,18 +64,19 @@ private slots:
     void hostile_value_is_rendered_literally_data()
     {
         QTest::addColumn<int>("field");
-        for (qsizetype i = 0; i < test::hostileFields().size(); ++i)
-            QTest::newRow(test::hostileFields()[i].where) << int(i);
+        for (qsizetype i = 0; i < test::planTextFields().size(); ++i)
+            QTest::newRow(test::planTextFields()[i].where) << int(i);
     }
     void hostile_value_is_rendered_literally()
     {
         QFETCH(const int, field);
-        const HostileField &hostile = test::hostileFields()[field];
+        const PlanTextField &hostile = test::planTextFields()[field];
         const QTemporaryDir folder;
         const QStringList harmless =
-            documentsOf(test::hostilePlan(hostile, kHarmlessValue, folder.path()));
+            documentsOf(test::samplePlanWithValue(hostile, kHarmlessValue, folder.path()));
         for (const HostileValue &value : test::hostileValues()) {
-            const ClusterPlan tried = test::hostilePlan(hostile, value.value, folder.path());
+            const ClusterPlan tried =
+                test::samplePlanWithValue(hostile, value.value, folder.path());
             const QStringList shown = documentsOf(tried);
             const bool isCut = QByteArrayView(hostile.where).endsWith("Jar") ||
                                QByteArrayView(hostile.where).endsWith("Jars");

@@ -32,7 +32,7 @@ ClusterPlan planFor(const QString &product, const QString &source = {})
 }
 
 /// A pack of one file, whose version.txt says `versionLine`.
-QString packFolder(const test::PrivateSettings &files, const QString &versionLine)
+QString packFolder(const test::TemporarySettings &files, const QString &versionLine)
 {
     const QString folder = files.path(u"pack"_s);
     QDir().mkpath(folder + u"/bin"_s);
@@ -42,7 +42,7 @@ QString packFolder(const test::PrivateSettings &files, const QString &versionLin
 }
 
 /// The sample pack, unpacked, with more files in it.
-QString samplePackWith(const test::PrivateSettings &files, const QStringList &extraFiles)
+QString samplePackWith(const test::TemporarySettings &files, const QStringList &extraFiles)
 {
     const QString folder = files.path(u"sample"_s);
     const std::unique_ptr<PackSource> pack = samplePack();

@@ -68,7 +68,7 @@ private slots:
         QVERIFY(
             QFile::copy(crashed.filePath(files(crashed).first()), folder + u"/recovery-1.json"_s));
 
-        driver.dialogs().yesAnswer = false; // as with Escape
+        driver.dialogs().shouldAcceptQuestions = false; // as with Escape
         driver.wizard().offerRecovery();
         QCOMPARE(driver.session().plan().cluster.domain, u"unsaved"_s);
     }

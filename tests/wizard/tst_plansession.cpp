@@ -180,7 +180,7 @@ private slots:
 
     void derived_values_still_update_after_reopening_the_plan()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         const QString path = settings.path(u"orders.dasplan"_s);
         PlanSession begun;
         begun.start(createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
@@ -213,7 +213,7 @@ private slots:
 
     void values_are_not_derived_in_a_plan_from_a_file()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         PlanSession session;
         const ClusterPlan plan =
             createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s);
@@ -241,7 +241,7 @@ private slots:
 
     void first_save_derives_the_domain_from_the_file_name()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         PlanSession session;
         session.start(createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
         QVERIFY_OK(session.save(settings.path(u"Orders cluster.dasplan"_s)));

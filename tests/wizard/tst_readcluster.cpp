@@ -76,7 +76,7 @@ private slots:
         QVERIFY(m_folder.isValid());
         m_plan = test::samplePlanWithHomes(m_folder.path());
         const test::CliRun run =
-            test::runCliCommand({u"apply"_s, test::samplePlanFile(m_folder.path())});
+            test::runCliCommand({u"apply"_s, test::samplePlanPath(m_folder.path())});
         QVERIFY2(run.exitCode == 0, run.err.constData());
     }
 
@@ -217,7 +217,7 @@ private slots:
         driver.click(u"readClusterButton"_s);
         drop(driver.find(u"homesList"_s)->parentWidget(), homesOf(m_plan));
         driver.click(u"readHomesButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shown.size(), 1, kBackgroundWorkTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shownTexts.size(), 1, kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan(), before);
         QVERIFY(!driver.find(u"reading"_s)->isVisible());
     }

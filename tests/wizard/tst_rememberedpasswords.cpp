@@ -43,7 +43,7 @@ struct PageWithKeyring {
     }
 
     FakeKeyring ring; // outlives the session
-    PageOnScreen<Page> screen;
+    ShownPageFixture<Page> screen;
 };
 
 using DatabasesScene = PageWithKeyring<DatabasesPage>;
@@ -69,7 +69,7 @@ private slots:
 
 void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
 {
-    const PageOnScreen<DatabasesPage> alone;
+    const ShownPageFixture<DatabasesPage> alone;
     QVERIFY(!alone.find<QCheckBox>("mysqlRememberCheck")->isVisible());
     const DatabasesScene absent({}, KeyringReply::NoKeyring);
     QVERIFY(!absent.screen.find<QCheckBox>("mysqlRememberCheck")->isVisible());
@@ -92,7 +92,7 @@ void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
 {
     FakeKeyring ring;
     ring.entries = {{kMysqlKey, u"s3cret"_s}};
-    PageOnScreen<DatabasesPage> screen;
+    ShownPageFixture<DatabasesPage> screen;
     RememberedPasswords::of(screen.session).setKeyring(ring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
     DatabasesScene::settle();

@@ -151,7 +151,7 @@ public:
         for (const NodePlan &node : plan().nodes)
             found += survey(node.id).replace(R"("runs")", R"("memory": )" + memory + R"(, "runs")");
         see(u"survey"_s, found);
-        driver.dialogs().yesAnswer = false;
+        driver.dialogs().shouldAcceptQuestions = false;
         page()->validatePage();
         if (QTest::qWaitFor([this] { return !page()->blocksNavigation(); },
                             test::kBackgroundWorkTimeoutMs))
@@ -227,7 +227,7 @@ private slots:
         sample.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(sample.driver.dialogs().shown.size(), 1);
+        QCOMPARE(sample.driver.dialogs().shownTexts.size(), 1);
         QVERIFY(!sample.page()->validatePage()); // it would deploy again
         QTRY_VERIFY(!sample.page()->blocksNavigation());
     }
@@ -273,7 +273,7 @@ private slots:
         sample.driver.saveScreenshot(u"rollout-not-reached"_s);
         emit sample.driver.find<QTableView>(u"rolloutTable"_s)
             ->activated(sample.cell(4, RolloutModel::TextColumn));
-        QVERIFY(sample.driver.dialogs().shown.last().contains(u"ssh-add"_s)); // what helps
+        QVERIFY(sample.driver.dialogs().shownTexts.last().contains(u"ssh-add"_s)); // what helps
         sample.see(u"check.yml"_s);
         sample.driver.click(u"writeAlternativeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"5 nodes are ready"_s,
@@ -298,10 +298,10 @@ private slots:
         sample.driver.saveScreenshot(u"rollout-not-ready"_s);
         emit sample.driver.find<QTableView>(u"rolloutTable"_s)
             ->activated(sample.cell(2, RolloutModel::NodeColumn));
-        QCOMPARE(sample.driver.dialogs().shown.size(), 1);
+        QCOMPARE(sample.driver.dialogs().shownTexts.size(), 1);
         sample.say(u"joined"_s);
         sample.page()->validatePage();
-        QCOMPARE(sample.driver.dialogs().shown.size(), 2);
+        QCOMPARE(sample.driver.dialogs().shownTexts.size(), 2);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes have joined the cluster"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
@@ -395,7 +395,7 @@ private slots:
     {
         WizardWithAnsible sample;
         const QString plan = sample.path(u"sample.dasplan"_s);
-        QStringList &shown = sample.driver.dialogs().shown;
+        QStringList &shown = sample.driver.dialogs().shownTexts;
         RolloutMarker running;
         running.begin(plan);
         sample.driver.wizard().offerRecovery();

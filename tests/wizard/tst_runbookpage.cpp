@@ -215,7 +215,7 @@ void TestRunbookPage::runbook_is_copied_and_saved()
     QCOMPARE(QString::fromUtf8(*saved), expected);
     driver.dialogs().path = u"/nowhere/RUNBOOK.md"_s;
     driver.click(u"saveRunbookButton"_s);
-    QVERIFY(driver.dialogs().shown.join(u' ').contains(u"The runbook was not saved"_s));
+    QVERIFY(driver.dialogs().shownTexts.join(u' ').contains(u"The runbook was not saved"_s));
 }
 
 void TestRunbookPage::long_node_list_is_shown_as_one_text_block()

@@ -163,7 +163,7 @@ private slots:
         QCOMPARE(driver.step(), u"b"_s);
         driver.next();
         QCOMPARE(driver.step(), u"c"_s);
-        driver.back();
+        driver.clickBack();
         QCOMPARE(driver.step(), u"b"_s);
     }
 
@@ -172,7 +172,7 @@ private slots:
         Driver driver;
         driver.next();
         driver.fill(u"bEdit"_s, u"typed"_s);
-        driver.back();
+        driver.clickBack();
         driver.next();
         QCOMPARE(driver.find<QLineEdit>(u"bEdit"_s)->text(), u"typed"_s);
         QCOMPARE(driver.session().plan().cluster.domain, u"typed"_s);
@@ -202,7 +202,7 @@ private slots:
         driver.page(u"b"_s)->setStatus({.summary = u"no HDFS"_s, .state = StepState::NotNeeded});
         driver.next();
         QCOMPARE(driver.step(), u"c"_s);
-        driver.back();
+        driver.clickBack();
         QCOMPARE(driver.step(), u"a"_s);
         QVERIFY(driver.wizard().isReachable(u"b"_s)); // by the side list, to ask for it
     }
@@ -414,13 +414,13 @@ private slots:
         Driver driver;
         const QString path = driver.files().path(u"a.dasplan"_s);
         driver.dialogs().path = path;
-        driver.dialogs().saveAnswer = answer;
+        driver.dialogs().savePromptAnswer = answer;
         if (isModified)
             driver.fill(u"aEdit"_s, u"typed"_s);
         driver.wizard().close();
         QApplication::processEvents();
         QCOMPARE(driver.wizard().isVisible(), !closes);
-        QCOMPARE(!driver.dialogs().shown.isEmpty(), isModified);
+        QCOMPARE(!driver.dialogs().shownTexts.isEmpty(), isModified);
         QCOMPARE(QFile::exists(path), isSaved);
         QCOMPARE(driver.step(), u"a"_s);
     }
@@ -433,18 +433,18 @@ private slots:
         driver.wizard().files().save();
         driver.fill(u"aEdit"_s, u"typed"_s);
         driver.wizard().files().save();
-        QCOMPARE(driver.dialogs().shown.filter(u"changed on disk"_s), QStringList());
+        QCOMPARE(driver.dialogs().shownTexts.filter(u"changed on disk"_s), QStringList());
 
         const QByteArray others = *readFile(path) + "\n";
         QVERIFY_OK(writeFile(path, others, kPublicFileMode));
         driver.fill(u"aEdit"_s, u"more"_s);
-        driver.dialogs().yesAnswer = false;
+        driver.dialogs().shouldAcceptQuestions = false;
         driver.wizard().files().save();
-        QCOMPARE(driver.dialogs().shown.filter(u"a has changed on disk"_s).size(), 1);
+        QCOMPARE(driver.dialogs().shownTexts.filter(u"a has changed on disk"_s).size(), 1);
         QCOMPARE(*readFile(path), others);
         QVERIFY(driver.wizard().isWindowModified());
 
-        driver.dialogs().yesAnswer = true;
+        driver.dialogs().shouldAcceptQuestions = true;
         driver.wizard().files().save();
         QVERIFY(readFile(path)->contains("more"));
         QVERIFY(!driver.wizard().isWindowModified());
@@ -473,8 +473,8 @@ private slots:
         const QString path = driver.files().path(u"broken.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
         driver.wizard().files().open(path);
-        QCOMPARE(driver.dialogs().shown.size(), 1);
-        QVERIFY(driver.dialogs().shown.first().contains(u"broken.dasplan"_s));
+        QCOMPARE(driver.dialogs().shownTexts.size(), 1);
+        QVERIFY(driver.dialogs().shownTexts.first().contains(u"broken.dasplan"_s));
         QCOMPARE(driver.session().plan(), validPlan());
     }
 
@@ -523,7 +523,7 @@ private slots:
 
     void remaining_pages_are_created_after_the_first_paint()
     {
-        test::PrivateSettings settings;
+        test::TemporarySettings settings;
         PlanSession session;
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());
@@ -539,7 +539,7 @@ private slots:
 
     void plan_is_checked_after_the_first_paint()
     {
-        test::PrivateSettings settings;
+        test::TemporarySettings settings;
         PlanSession session;
         ClusterPlan plan = validPlan();
         plan.cluster.domain = u" blanks "_s;
@@ -557,7 +557,7 @@ private slots:
 
     void next_works_before_its_page_is_created()
     {
-        test::PrivateSettings settings;
+        test::TemporarySettings settings;
         PlanSession session;
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());

@@ -57,7 +57,7 @@ private slots:
 
     void new_plan_uses_the_last_product()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         QCOMPARE(createDefaultPlan(), begun(Pattern::FullyDistributed, false));
         for (const ProductProfile &profile : builtInProfiles()) {
             rememberProduct(profile.id);
@@ -217,7 +217,7 @@ private slots:
 
     void deleted_recent_plan_is_not_listed()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         const QString path = settings.path(u"gone.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{}", kPublicFileMode));
         addRecentPlan(path);

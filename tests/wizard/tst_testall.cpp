@@ -19,8 +19,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::ScriptedCheck;
-using test::scriptedTask;
+using test::FakeCheckResult;
+using test::fakeProbeTask;
 
 namespace {
 
@@ -50,15 +50,15 @@ ProbeTask socketTask(const QString &probe, const QString &where, int port)
 
 ProbeTask memberTask(const QString &host, ProbeStatus status, const QString &found)
 {
-    return scriptedTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                        {{u"Server"_s, status, found}});
+    return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+                         {{u"Server"_s, status, found}});
 }
 
 /// What the picture of the Topology page shows, with a synchronizer that is not there.
 QList<ProbeTask> pictured()
 {
     return {
-        scriptedTask(
+        fakeProbeTask(
             u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Server"_s, Passed, u"MySQL 5.7.44"_s, {}, {{u"version"_s, u"5.7.44"_s}}},
              {u"Connections"_s, Failed, u"The server allows 151, this cluster may open 2,100"_s,
@@ -67,17 +67,17 @@ QList<ProbeTask> pictured()
         memberTask(u"hbase2.example.com"_s, Passed, u"follower"_s),
         memberTask(u"hbase3.example.com"_s, Failed,
                    u"hbase3.example.com:2181 did not respond within 3 s"_s),
-        scriptedTask(u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
-                     {{u"Version"_s, Passed, u"HBase 1.1.2"_s, {}, {{u"version"_s, u"1.1.2"_s}}}}),
-        scriptedTask(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
-                     {{u"Mode"_s, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
-        scriptedTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                     {{u"Server"_s, Failed, u"svn.example.com:80 refuses the connection"_s,
-                       u"Start the server"_s},
-                      {u"Sign-in"_s, Skipped, u"The server does not respond"_s}}),
-        scriptedTask(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
-                     {{u"Name"_s, Failed, u"receiver2.example.com does not resolve"_s,
-                       u"Add it to the DNS"_s}})};
+        fakeProbeTask(u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
+                      {{u"Version"_s, Passed, u"HBase 1.1.2"_s, {}, {{u"version"_s, u"1.1.2"_s}}}}),
+        fakeProbeTask(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
+                      {{u"Mode"_s, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
+        fakeProbeTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
+                      {{u"Server"_s, Failed, u"svn.example.com:80 refuses the connection"_s,
+                        u"Start the server"_s},
+                       {u"Sign-in"_s, Skipped, u"The server does not respond"_s}}),
+        fakeProbeTask(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
+                      {{u"Name"_s, Failed, u"receiver2.example.com does not resolve"_s,
+                        u"Add it to the DNS"_s}})};
 }
 
 /// The wizard on its Topology page.
@@ -160,7 +160,7 @@ private slots:
 
         // The window is alive meanwhile: pages are gone to, a value is changed and taken back.
         QVERIFY(page.driver.isNextEnabled());
-        page.driver.back();
+        page.driver.clickBack();
         QCOMPARE(page.driver.step(), u"deployment-synchronizer"_s);
         page.driver.fill(u"clusterDomainEdit"_s, u"other.domain"_s);
         QCOMPARE(page.driver.session().plan().cluster.domain, u"other.domain"_s);

@@ -442,9 +442,9 @@ private slots:
         Page page(sharedAddress());
         page.driver.dialogs().path = page.driver.files().path(u"missing/drawing.svg"_s);
         page.exportAs(u"svg"_s);
-        QTRY_COMPARE(page.driver.dialogs().shown.size(), 2); // where to, and the error
-        QVERIFY2(page.driver.dialogs().shown.last().contains("drawing.svg"_L1),
-                 qPrintable(page.driver.dialogs().shown.last()));
+        QTRY_COMPARE(page.driver.dialogs().shownTexts.size(), 2); // where to, and the error
+        QVERIFY2(page.driver.dialogs().shownTexts.last().contains("drawing.svg"_L1),
+                 qPrintable(page.driver.dialogs().shownTexts.last()));
         QVERIFY(page.text(u"topologyExportLabel"_s).isEmpty());
         QVERIFY(page.driver.find(u"topologyExportButton"_s)->isEnabled());
     }

@@ -273,7 +273,7 @@ private slots:
     {
         Sample sample;
         sample.startAll();
-        sample.cluster.split({u"analyzer1"_s, u"indexer1"_s});
+        sample.cluster.partitionNetwork({u"analyzer1"_s, u"indexer1"_s});
         sample.appendAll();
         QTRY_COMPARE(sample.headline(), u"The nodes form more than one cluster"_s);
         QCOMPARE(sample.summary(), u"More than one cluster"_s);
@@ -337,7 +337,7 @@ private slots:
         QCOMPARE(QString::fromUtf8(saved.readAll()), QGuiApplication::clipboard()->text());
         sample.driver.dialogs().path = u"/nowhere/report.txt"_s;
         sample.driver.click(u"saveReportButton"_s);
-        QVERIFY(sample.driver.dialogs().shown.last().contains(u"The report was not saved"_s));
+        QVERIFY(sample.driver.dialogs().shownTexts.last().contains(u"The report was not saved"_s));
     }
 
     void rotated_and_removed_logs_are_noticed()
@@ -389,7 +389,7 @@ private slots:
         files.append(sample.path(u"receiver17.log"_s)); // not receiver1
         save(files.last(), {});
         sample.drop(files, {5, 5});
-        QVERIFY(sample.driver.dialogs().shown.join(u' ').contains(u"receiver17.log"_s));
+        QVERIFY(sample.driver.dialogs().shownTexts.join(u' ').contains(u"receiver17.log"_s));
         QTRY_COMPARE(sample.summary(), u"6 of 7 joined"_s); // receiver1 alone logs the others
         QCOMPARE(sample.cell(0, LogStateColumn), u"no log chosen"_s);
         const QString first = sample.path(u"any.log"_s);

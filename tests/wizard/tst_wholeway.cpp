@@ -18,8 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::filesIn;
 using test::kBackgroundWorkTimeoutMs;
+using test::readFilesBelow;
 using test::SimulatedUser;
 
 namespace {
@@ -52,7 +52,7 @@ private:
     void enterCluster();
     void review();
     void writeBundles();
-    void continueTo(const QString &step);
+    void advanceToPage(const QString &step);
     void lookForPasswords();
 
     std::unique_ptr<SimulatedUser> m_person;
@@ -90,7 +90,7 @@ void WholeWayTest::plan_contains_the_typed_values()
 void WholeWayTest::recovery_file_contains_no_password()
 {
     const auto recoveries = [this] {
-        return filesIn(m_person->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
+        return readFilesBelow(m_person->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
     };
     QTRY_VERIFY(!recoveries().filter(u"recovery-"_s).isEmpty());
     lookForPasswords();
@@ -106,17 +106,17 @@ void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan(
     QCOMPARE(*bytes, planToJson(m_sample));
     QVERIFY(!bytes->contains(kMySqlPassword.toUtf8()) && !bytes->contains(kSvnPassword.toUtf8()));
     lookForPasswords();
-    QVERIFY(!filesIn(m_person->driver().files().path(u"settings"_s)).isEmpty());
+    QVERIFY(!readFilesBelow(m_person->driver().files().path(u"settings"_s)).isEmpty());
 
     qputenv("DAS_SETUP_MYSQL_PASSWORD", kMySqlPassword.toUtf8());
     qputenv("DAS_SETUP_SVN_PASSWORD", kSvnPassword.toUtf8());
     const test::CliRun run =
         test::runCliCommand({u"bundle"_s, saved, u"--out"_s, m_person->path(u"command"_s)});
     QVERIFY2(run.exitCode == 0, run.err.constData());
-    const QMap<QString, QByteArray> written = filesIn(m_person->path(u"wizard"_s));
+    const QMap<QString, QByteArray> written = readFilesBelow(m_person->path(u"wizard"_s));
     for (const NodePlan &node : std::as_const(m_sample.nodes))
         QVERIFY2(written.contains(node.id + u".zip"_s), qPrintable(node.id));
-    const QMap<QString, QByteArray> expected = filesIn(m_person->path(u"command"_s));
+    const QMap<QString, QByteArray> expected = readFilesBelow(m_person->path(u"command"_s));
     QCOMPARE(written.keys(), expected.keys());
     for (auto file = written.cbegin(); file != written.cend(); ++file)
         if (file.key() != ".das-setup-files"_L1) // names the plan's file, which was saved later
@@ -136,7 +136,7 @@ void WholeWayTest::going_back_and_forward_keeps_every_input()
     }
     QCOMPARE(m_person->driver().step(), u"start"_s);
     for (qsizetype i = 1; i < ids.size(); ++i) {
-        continueTo(ids[i]);
+        advanceToPage(ids[i]);
         if (QTest::currentTestFailed())
             return;
         QCOMPARE(m_person->plan(), m_sample);
@@ -157,7 +157,7 @@ void WholeWayTest::choosePattern()
 void WholeWayTest::choosePack()
 {
     m_person->fill(u"sourceEdit"_s, m_sample.source);
-    continueTo(u"databases"_s);
+    advanceToPage(u"databases"_s);
 }
 
 void WholeWayTest::enterDatabases()
@@ -177,7 +177,7 @@ void WholeWayTest::enterDatabases()
     QTRY_VERIFY(places->view()->isVisible());
     QTest::keyClick(places->view(), Qt::Key_Home);
     QTest::keyClick(places->view(), Qt::Key_Return);
-    continueTo(u"event-store"_s);
+    advanceToPage(u"event-store"_s);
 }
 
 void WholeWayTest::enterEventStore()
@@ -196,7 +196,7 @@ void WholeWayTest::enterEventStore()
         m_person->press(Qt::Key_Return);
     }
     QCOMPARE(m_person->plan().hosts, m_sample.hosts);
-    continueTo(u"nodes"_s);
+    advanceToPage(u"nodes"_s);
 }
 
 void WholeWayTest::enterNodes()
@@ -220,7 +220,7 @@ void WholeWayTest::enterNodes()
         m_person->press(Qt::Key_Return);
     }
     QCOMPARE(m_person->plan().nodes, m_sample.nodes);
-    continueTo(u"deployment-synchronizer"_s);
+    advanceToPage(u"deployment-synchronizer"_s);
 }
 
 void WholeWayTest::enterSynchronizer()
@@ -239,19 +239,19 @@ void WholeWayTest::enterCluster()
     m_person->fill(u"sparkMasterCountEdit"_s, QString::number(m_sample.spark.masterCount));
     m_person->fill(u"sparkSymbolicLinkEdit"_s, m_sample.spark.symbolicLink);
     QVERIFY(m_person->driver().wizard().goToStep(u"deployment-synchronizer"_s));
-    continueTo(u"topology"_s);
+    advanceToPage(u"topology"_s);
 }
 
 void WholeWayTest::review()
 {
     QVERIFY(m_person->driver().find(u"topologyView"_s)->isVisible());
-    continueTo(u"changes"_s);
+    advanceToPage(u"changes"_s);
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
     QVERIFY(changes.missingPasswords().isEmpty());
     QCOMPARE(changes.preview().nodes.size(), m_sample.nodes.size());
-    continueTo(u"write"_s);
+    advanceToPage(u"write"_s);
 }
 
 void WholeWayTest::writeBundles()
@@ -262,13 +262,13 @@ void WholeWayTest::writeBundles()
     m_person->click(u"nextButton"_s); // "Create 7 bundles"
     QTRY_COMPARE_WITH_TIMEOUT(m_person->driver().find<QLabel>(u"writeHeadline"_s)->text(),
                               u"7 bundles created"_s, kBackgroundWorkTimeoutMs);
-    continueTo(u"next-steps"_s);
-    continueTo(u"verify"_s);
+    advanceToPage(u"next-steps"_s);
+    advanceToPage(u"verify"_s);
 }
 
-void WholeWayTest::continueTo(const QString &step)
+void WholeWayTest::advanceToPage(const QString &step)
 {
-    m_person->continueTo(step);
+    m_person->advanceToPage(step);
     lookForPasswords();
 }
 
@@ -279,7 +279,7 @@ void WholeWayTest::lookForPasswords()
     QStringList texts;
     for (const QWidget *window : QApplication::topLevelWidgets())
         texts.append(window->windowTitle());
-    const QMap<QString, QByteArray> files = filesIn(m_person->driver().files().path(u"."_s));
+    const QMap<QString, QByteArray> files = readFilesBelow(m_person->driver().files().path(u"."_s));
     for (const QByteArray &bytes : files)
         texts.append(QString::fromLatin1(bytes));
     for (const QString &text : std::as_const(texts))

@@ -81,7 +81,7 @@ private slots:
 
     void typed_name_replaces_the_proposed_one()
     {
-        const test::PrivateSettings settings;
+        const test::TemporarySettings settings;
         QWidget window;
         Dialogs(&window).saveFile({}, {}, u"plans"_s, u"cluster.dasplan"_s, [](const QString &) {});
         auto *name = window.findChild<QLineEdit *>(u"fileNameEdit"_s);

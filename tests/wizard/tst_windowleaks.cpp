@@ -142,7 +142,7 @@ private:
     void copyAll();
     void checkClipboard(const QString &by) const;
     void checkWindows() const;
-    QStringList checkFiles() const;
+    QStringList verifyNoFileLeaks() const;
 
     QTemporaryDir m_root;
     std::unique_ptr<SimulatedUser> m_person;
@@ -208,7 +208,7 @@ void TestWindowLeaks::no_page_leaks_a_password()
         tab->setCurrentIndex(0);
     }
     m_person->press(Qt::Key_F1);
-    QVERIFY(!isSecret(m_person->driver().dialogs().shown.join(u'\n').toUtf8()));
+    QVERIFY(!isSecret(m_person->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
 }
 
 /// Copies from every view by keyboard, and presses everything that says "Copy".
@@ -354,7 +354,7 @@ void TestWindowLeaks::saving_and_recovery_leak_no_password()
     PlanSession &session = m_person->driver().session();
     session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain += u"x"_s; });
     QTest::qWait(1500); // the recovery file is written a second later
-    checkFiles();
+    verifyNoFileLeaks();
     m_person->driver().dialogs().path = m_root.filePath(u"saved.dasplan"_s);
     m_person->press(Qt::Key_S, Qt::ControlModifier);
     QVERIFY(QFile::exists(m_root.filePath(u"saved.dasplan"_s)));
@@ -362,11 +362,11 @@ void TestWindowLeaks::saving_and_recovery_leak_no_password()
     m_person->driver().dialogs().path = m_root.filePath(u"saved.dasplan/x"_s);
     m_person->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
     checkWindows();
-    QVERIFY(!isSecret(m_person->driver().dialogs().shown.join(u'\n').toUtf8()));
+    QVERIFY(!isSecret(m_person->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
 }
 
 /// Fails where a file should not hold a password; returns those that do and may.
-QStringList TestWindowLeaks::checkFiles() const
+QStringList TestWindowLeaks::verifyNoFileLeaks() const
 {
     QSettings().sync();
     QStringList found;
@@ -387,7 +387,7 @@ QStringList TestWindowLeaks::checkFiles() const
 
 void TestWindowLeaks::cleanup()
 {
-    checkFiles();
+    verifyNoFileLeaks();
     for (const QByteArray &line : logged.split('\n'))
         QVERIFY2(!isSecret(line), line.constData());
 }
@@ -395,7 +395,7 @@ void TestWindowLeaks::cleanup()
 void TestWindowLeaks::cleanupTestCase()
 {
     // Everything was written.
-    const QStringList found = checkFiles();
+    const QStringList found = verifyNoFileLeaks();
     for (const QString &place : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s,
                                  u"homes/receiver1/das-setup-backup"_s})
         QVERIFY2(!found.filter(place).isEmpty(), qPrintable(place));

@@ -84,7 +84,7 @@ void TestWizardHelp::usage_error_is_explained()
 
 void TestWizardHelp::man_page_lists_all_options_and_pages()
 {
-    const QString page = manPage(kProgram);
+    const QString page = manPageSource(kProgram);
     QCOMPARE(longOptionsIn(page), m_options);
     static const QRegularExpression row(u"^\\.TP\n([a-z-]+)$"_s,
                                         QRegularExpression::MultilineOption);
