@@ -66,7 +66,7 @@ Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const NodeChan
     if (!source)
         return tl::unexpected(source.error());
     PropertiesFile propertiesFile;
-    QList<Property> allProperties = propertiesOf(*source);
+    QList<Property> allProperties = parseProperties(*source);
     std::ranges::reverse(allProperties);
     for (const Property &property : std::as_const(allProperties)) {
         if (propertiesFile.keys.contains(property.key))

@@ -8,14 +8,14 @@ namespace das {
 namespace {
 
 /// Returns the value stored under `alias`, including any brackets, or an empty string.
-QString storedPasswordEntry(const SourceText &source, const QString &alias)
+QString rawValueForAlias(const SourceText &source, const QString &alias)
 {
-    QString storedPassword;
-    for (const Property &property : propertiesOf(source)) {
+    QString rawValue;
+    for (const Property &property : parseProperties(source)) {
         if (property.key == alias)
-            storedPassword = property.value;
+            rawValue = property.value;
     }
-    return storedPassword;
+    return rawValue;
 }
 
 /// Fails for a password that ciphertool.sh cannot encrypt. The tool reads only up to the first
@@ -42,31 +42,31 @@ Result<QList<TextEdit>> planCipherTextEdit(const SourceText &source, const EditO
         return QList<TextEdit>();
     if (const Result<> passwordCheck = checkPasswordIsEncryptable(source, op); !passwordCheck)
         return tl::unexpected(passwordCheck.error());
-    EditOp editWithBracketedPassword = op;
-    editWithBracketedPassword.value = u'[' + op.value + u']';
-    return planPropertiesEdit(source, editWithBracketedPassword);
+    EditOp opWithBracketedPassword = op;
+    opWithBracketedPassword.value = u'[' + op.value + u']';
+    return planPropertiesEdit(source, opWithBracketedPassword);
 }
 
 Result<QString> currentCipherText(const SourceText &source, const EditOp &op)
 {
-    const QString storedPassword = storedPasswordEntry(source, op.location);
-    const qsizetype openingBracketIndex = storedPassword.indexOf(u'[');
-    const qsizetype closingBracketIndex = storedPassword.indexOf(u']', openingBracketIndex + 1);
+    const QString rawValue = rawValueForAlias(source, op.location);
+    const qsizetype openingBracketIndex = rawValue.indexOf(u'[');
+    const qsizetype closingBracketIndex = rawValue.indexOf(u']', openingBracketIndex + 1);
     return openingBracketIndex < 0 || closingBracketIndex < 0
-               ? storedPassword
-               : storedPassword.sliced(openingBracketIndex + 1,
-                                       closingBracketIndex - openingBracketIndex - 1);
+               ? rawValue
+               : rawValue.sliced(openingBracketIndex + 1,
+                                 closingBracketIndex - openingBracketIndex - 1);
 }
 
 bool isEncrypted(const SourceText &source, const QString &alias)
 {
-    const QString storedPassword = storedPasswordEntry(source, alias);
-    return !storedPassword.isEmpty() && !storedPassword.contains(u'[');
+    const QString rawValue = rawValueForAlias(source, alias);
+    return !rawValue.isEmpty() && !rawValue.contains(u'[');
 }
 
 bool isEncrypted(const SourceText &source)
 {
-    return std::ranges::any_of(propertiesOf(source), [&source](const Property &property) {
+    return std::ranges::any_of(parseProperties(source), [&source](const Property &property) {
         return isEncrypted(source, property.key);
     });
 }

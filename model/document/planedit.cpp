@@ -36,9 +36,9 @@ const FormatEditor &editorFor(DocumentKind kind)
 
 Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, const QString &file)
 {
-    if (bytes.size() > kMaxDocumentLength)
+    if (bytes.size() > kMaxEditableFileBytes)
         return fail(
-            Text::tr("is too long; the limit is %1 MB").arg(kMaxDocumentLength / (1024 * 1024)),
+            Text::tr("is too long; the limit is %1 MB").arg(kMaxEditableFileBytes / (1024 * 1024)),
             file);
     Result<SourceText> source = editorFor(kind).decode(bytes, file);
     if (!source)

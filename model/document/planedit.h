@@ -43,8 +43,7 @@ inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
 
 /// Describes one change to one file. Plain values are passed unescaped; the editor escapes them.
 struct EditOp {
-    /// The ID of the rule in the product profile (the description of a product's configuration
-    /// files) from which this edit was created.
+    /// The ID of the product profile's rule that produced this edit. See productprofile.h.
     QString id;
     EditVerb verb = EditVerb::Set;
     /// The entry to edit: an XML path (see xmlpath.h), a property key, a shell variable or a Java
@@ -54,15 +53,15 @@ struct EditOp {
     QString value;
     /// The XML path of the element after which a new element is inserted. If the path is empty or
     /// matches nothing, the new element is appended to its parent. Used by Ensure and Uncomment.
-    QString insertAfter;
+    QString precedingSiblingPath;
     /// The XML fragments of the child elements, for EditVerb::SetChildren.
     QStringList items;
     /// True if the value is a password, which must be masked wherever it is displayed.
     bool secret = false;
     /// If true, EditVerb::Ensure only inserts a missing element and never changes an existing one.
-    bool keepsExisting = false;
-    /// The value that the product uses if the file has none. If `value` equals this default and the
-    /// entry is missing or empty, the file is left unchanged.
+    bool insertsOnlyIfMissing = false;
+    /// The value that the product uses if the setting at `location` is missing or empty. Such a
+    /// setting is left unchanged if `value` equals this default.
     std::optional<QString> defaultValue;
     /// The untranslated explanation that the user sees next to the change.
     QString reason;
@@ -72,13 +71,13 @@ struct EditOp {
 
 /// The size limit for an editable file, in bytes. The configuration files of the WSO2 products are
 /// about 20 times smaller.
-inline constexpr qsizetype kMaxDocumentLength = qsizetype(1024) * 1024;
+inline constexpr qsizetype kMaxEditableFileBytes = qsizetype(1024) * 1024;
 
 /// Decodes the contents of a file. `file` is the name used in error messages.
 ///
 /// XML files are decoded with their declared encoding, properties files as ISO-8859-1, and shell
-/// scripts as UTF-8. Fails if the file is larger than kMaxDocumentLength, contains a NUL byte or is
-/// invalid in its encoding, or if XmlIndex::build() rejects an XML file.
+/// scripts as UTF-8. Fails if the file is larger than kMaxEditableFileBytes, contains a NUL byte or
+/// is invalid in its encoding, or if XmlIndex::build() rejects an XML file.
 Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, const QString &file);
 
 /// Returns the text replacements that apply `op` to `source`, or an empty list if the file already
@@ -95,6 +94,6 @@ Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, co
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op);
 
 /// Escapes `value` for use as element text or as a double-quoted attribute in an XML fragment.
-QString escapedForXml(const QString &value);
+QString escapedForXmlFragment(const QString &value);
 
 } // namespace das

@@ -27,9 +27,9 @@ bool isLineEnd(QChar c)
 }
 
 /// Splits a properties file into logical lines and records the positions of its comments.
-class LineReader {
+class LogicalLineReader {
 public:
-    explicit LineReader(QStringView text) : m_text(text) {}
+    explicit LogicalLineReader(QStringView text) : m_text(text) {}
 
     bool atEnd() const { return m_position >= m_text.size(); }
 
@@ -220,7 +220,7 @@ QList<Property> propertiesWithKey(const QList<Property> &properties, const QStri
 }
 
 /// Returns the key-value separator of the file's last property, or "=" if there is none.
-QString lastUsedSeparator(const QList<Property> &properties)
+QString separatorOfLastProperty(const QList<Property> &properties)
 {
     return properties.isEmpty() || properties.last().separator.isEmpty()
                ? u"="_s
@@ -229,12 +229,12 @@ QString lastUsedSeparator(const QList<Property> &properties)
 
 tl::unexpected<Error> duplicateKeyError(const SourceText &source, const QList<Property> &matches)
 {
-    QList<qsizetype> offsets;
+    QList<qsizetype> keyOffsets;
     for (const Property &property : matches)
-        offsets.append(property.begin);
+        keyOffsets.append(property.begin);
     return fail(Text::tr("duplicate key %1 on lines %2; keep one of them")
-                    .arg(matches.first().key, formatLineNumbers(source, offsets)),
-                source.file(), source.lineAt(offsets.last()));
+                    .arg(matches.first().key, formatLineNumbers(source, keyOffsets)),
+                source.file(), source.lineAt(keyOffsets.last()));
 }
 
 /// Returns the edit that sets a key that is not commented out. Fails if the key is duplicated.
@@ -259,13 +259,13 @@ Result<QList<TextEdit>> planExistingKeyEdit(const SourceText &source,
 QList<Property> commentedOutProperties(QStringView text, const QString &key)
 {
     QList<Property> commentedProperties;
-    LineReader reader(text);
+    LogicalLineReader reader(text);
     while (!reader.atEnd())
         reader.next();
     for (const TextSpan &span : reader.comments()) {
         const QStringView comment = text.sliced(span.begin, span.end - span.begin).trimmed();
         const QStringView content = comment.sliced(1).trimmed();
-        const LogicalLine line = LineReader(content).next();
+        const LogicalLine line = LogicalLineReader(content).next();
         if (line.offsets.isEmpty())
             continue;
         const Property property = parseProperty(line);
@@ -305,7 +305,7 @@ Result<QList<TextEdit>> uncommentProperty(const SourceText &source,
     const QList<Property> commentedProperties = commentedOutProperties(source.text(), op.location);
     if (commentedProperties.size() > 1)
         return duplicateKeyError(source, commentedProperties);
-    const QString separator = commentedProperties.isEmpty() ? lastUsedSeparator(properties)
+    const QString separator = commentedProperties.isEmpty() ? separatorOfLastProperty(properties)
                                                             : commentedProperties.first().separator;
     const QString line = escapedKey(op.location) + separator + escapedValue(op.value, separator);
     if (commentedProperties.isEmpty())
@@ -327,7 +327,7 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
         return fail(Text::tr("a properties file supports only keys and values"), source.file());
     if (op.location.isEmpty())
         return fail(Text::tr("the key is missing"), source.file());
-    const QList<Property> properties = propertiesOf(source);
+    const QList<Property> properties = parseProperties(source);
     const QList<Property> matches = propertiesWithKey(properties, op.location);
     if (!matches.isEmpty())
         return planExistingKeyEdit(source, matches, op);
@@ -338,14 +338,14 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
 
 Result<QString> currentPropertiesValue(const SourceText &source, const EditOp &op)
 {
-    const QList<Property> matches = propertiesWithKey(propertiesOf(source), op.location);
+    const QList<Property> matches = propertiesWithKey(parseProperties(source), op.location);
     return matches.isEmpty() ? QString() : matches.last().value;
 }
 
-QList<Property> propertiesOf(const SourceText &source)
+QList<Property> parseProperties(const SourceText &source)
 {
     QList<Property> properties;
-    LineReader reader(source.text());
+    LogicalLineReader reader(source.text());
     while (!reader.atEnd()) {
         const LogicalLine line = reader.next();
         if (!line.offsets.isEmpty())

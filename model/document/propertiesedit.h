@@ -23,6 +23,6 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
 /// fails.
 Result<QString> currentPropertiesValue(const SourceText &source, const EditOp &op);
 /// Returns all entries of the properties file in file order.
-QList<Property> propertiesOf(const SourceText &source);
+QList<Property> parseProperties(const SourceText &source);
 
 } // namespace das

@@ -124,21 +124,22 @@ QString withPasswordsMasked(const QString &text)
 
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 {
-    // Search backwards for the previous XML tag. If `begin` is in the middle of a multi-line
-    // password, that tag is needed to recognize the text as a password.
-    qsizetype tagOffset = begin;
+    // `begin` may lie inside a password that spans several lines. Start masking at the preceding
+    // XML tag, because the tag's name is what identifies the text as a password.
+    qsizetype precedingTagOffset = begin;
     do
-        tagOffset = tagOffset > 0 ? text.lastIndexOf(u'<', tagOffset - 1) : -1;
-    while (tagOffset > 0 && text.sliced(tagOffset).startsWith("<![CDATA["_L1));
-    const qsizetype maskingStartOffset = tagOffset < 0 ? begin : tagOffset;
+        precedingTagOffset =
+            precedingTagOffset > 0 ? text.lastIndexOf(u'<', precedingTagOffset - 1) : -1;
+    while (precedingTagOffset > 0 && text.sliced(precedingTagOffset).startsWith("<![CDATA["_L1));
+    const qsizetype maskingStartOffset = precedingTagOffset < 0 ? begin : precedingTagOffset;
     const QString maskedText =
         withPasswordsMasked(text.sliced(maskingStartOffset, end - maskingStartOffset).toString());
-    qsizetype resultStartOffset = 0;
+    qsizetype beginInMaskedText = 0;
     for (auto lineBreakCount =
              text.sliced(maskingStartOffset, begin - maskingStartOffset).count(u'\n');
          lineBreakCount > 0; --lineBreakCount)
-        resultStartOffset = maskedText.indexOf(u'\n', resultStartOffset) + 1;
-    return maskedText.sliced(resultStartOffset);
+        beginInMaskedText = maskedText.indexOf(u'\n', beginInMaskedText) + 1;
+    return maskedText.sliced(beginInMaskedText);
 }
 
 bool isSecretName(const QString &name)
@@ -148,12 +149,12 @@ bool isSecretName(const QString &name)
     return secretNameRegex.match(name).hasMatch();
 }
 
-QStringList secretNamesIn(const QByteArray &file)
+QStringList secretNamesIn(const QByteArray &fileContents)
 {
     static const QRegularExpression commentRegex(
         u"<!--.*?-->|^[ \\t]*#[^\\r\\n]*"_s,
         QRegularExpression::MultilineOption | QRegularExpression::DotMatchesEverythingOption);
-    const QString text = QString::fromUtf8(file).remove(commentRegex);
+    const QString text = QString::fromUtf8(fileContents).remove(commentRegex);
     QStringList names;
     for (const QRegularExpression &pattern : secretPatterns()) {
         for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {

@@ -26,6 +26,6 @@ bool isSecretName(const QString &name);
 
 /// Returns the names of the secrets in the file contents, using "URL" for a password inside a URL.
 /// Secrets in comments and the publicly known default passwords are ignored.
-QStringList secretNamesIn(const QByteArray &file);
+QStringList secretNamesIn(const QByteArray &fileContents);
 
 } // namespace das

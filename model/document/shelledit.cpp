@@ -36,7 +36,7 @@ tl::unexpected<Error> duplicateSettingError(const SourceText &source, const QStr
 }
 
 /// Returns true if the line at `begin` continues a previous line that ends with a backslash.
-bool isContinuation(QStringView text, qsizetype begin)
+bool continuesPreviousLine(QStringView text, qsizetype begin)
 {
     if (begin < 2)
         return false;
@@ -58,7 +58,7 @@ std::optional<ShellSetting> parseAssignmentAt(QStringView text, qsizetype begin,
     qsizetype offset = begin;
     if (allowsExportPrefix && text.sliced(offset).startsWith("export "_L1))
         offset += 7;
-    if (!text.sliced(offset).startsWith(name) || isContinuation(text, begin))
+    if (!text.sliced(offset).startsWith(name) || continuesPreviousLine(text, begin))
         return std::nullopt;
     offset += name.size();
     if (offset >= text.size() || text[offset] != u'=')
@@ -84,7 +84,7 @@ Result<std::optional<ShellSetting>> findVariable(const SourceText &source, const
     const QStringView text = source.text();
     QList<ShellSetting> matchingSettings;
     QList<qsizetype> offsets;
-    for (qsizetype begin = 0; begin < text.size(); begin = nextLine(text, begin)) {
+    for (qsizetype begin = 0; begin < text.size(); begin = nextLineBegin(text, begin)) {
         if (const auto setting = parseAssignmentAt(text, begin, name, allowsExportPrefix)) {
             matchingSettings.append(*setting);
             offsets.append(begin);
@@ -134,9 +134,9 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
     QList<JavaCommand> commands;
     QList<qsizetype> offsets;
     for (qsizetype begin = 0; begin < text.size();) {
-        qsizetype end = nextLine(text, begin);
-        while (end < text.size() && isContinuation(text, end))
-            end = nextLine(text, end);
+        qsizetype end = nextLineBegin(text, begin);
+        while (end < text.size() && continuesPreviousLine(text, end))
+            end = nextLineBegin(text, end);
         const QStringView commandText = text.sliced(begin, end - begin);
         if (!commandText.trimmed().startsWith(u'#') && commandText.contains(kMainClass)) {
             if (const auto command = parseJavaCommandAt(text.first(end), begin)) {
@@ -183,7 +183,7 @@ Result<std::optional<ShellSetting>> findJavaOption(const SourceText &source,
     return matchingSettings.isEmpty() ? std::nullopt : std::optional(matchingSettings.first());
 }
 
-QString quotedWhereNeeded(const QString &value)
+QString shellQuotedIfNeeded(const QString &value)
 {
     static const QRegularExpression needsNoQuotesRegex(u"\\A[A-Za-z0-9_./:,=@%+-]*\\z"_s);
     return needsNoQuotesRegex.match(value).hasMatch() ? value : quotedForShell(value);
@@ -221,7 +221,8 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
         if (wordText.contains(option))
             heapSizeOffsets = {word.span.begin + wordText.indexOf(option) + option.size()};
         const QString name = variableReferenceRegex.match(wordText).captured(1);
-        // Skip words without a variable, and options such as -Dname=$VALUE.
+        // Only a word such as $JAVA_OPTS can supply the option. Skip words that refer to no shell
+        // variable, and other options such as -Dname=$VALUE.
         if (name.isEmpty() || wordText.startsWith(u'-'))
             continue;
         const QRegularExpression assignmentPattern(
@@ -241,7 +242,7 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
                : std::nullopt;
 }
 
-QString textAt(const SourceText &source, const std::optional<TextSpan> &span)
+QString spanTextOrEmpty(const SourceText &source, const std::optional<TextSpan> &span)
 {
     return span ? source.text().sliced(span->begin, span->end - span->begin).toString() : QString();
 }
@@ -253,25 +254,27 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    const std::optional<TextSpan> maxHeapSpan = findHeapSizeSpan(source, *command, op.location);
-    if (maxHeapSpan && textAt(source, maxHeapSpan) == op.value)
+    const std::optional<TextSpan> maxHeapSizeSpan = findHeapSizeSpan(source, *command, op.location);
+    if (maxHeapSizeSpan && spanTextOrEmpty(source, maxHeapSizeSpan) == op.value)
         return QList<TextEdit>();
     if (heapSizeInMegabytes(op.value) == 0)
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
-    const std::optional<TextSpan> initialHeapSpan = findHeapSizeSpan(source, *command, u"-Xms"_s);
+    const std::optional<TextSpan> initialHeapSizeSpan =
+        findHeapSizeSpan(source, *command, u"-Xms"_s);
     // Fail if -Xms is present but not a plain number. The new -Xmx could then be smaller than -Xms,
     // and Java would not start.
-    for (const ShellWord &word : initialHeapSpan ? QList<ShellWord>() : command->options) {
+    for (const ShellWord &word : initialHeapSizeSpan ? QList<ShellWord>() : command->options) {
         if (source.text().sliced(word.span.begin).startsWith(u"-Xms"))
             return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),
                         source.file(), source.lineAt(word.span.begin));
     }
-    if (heapSizeInMegabytes(textAt(source, initialHeapSpan)) > heapSizeInMegabytes(op.value))
+    if (heapSizeInMegabytes(spanTextOrEmpty(source, initialHeapSizeSpan)) >
+        heapSizeInMegabytes(op.value))
         return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
-                        .arg(u"-Xms"_s + textAt(source, initialHeapSpan)),
-                    source.file(), source.lineAt(initialHeapSpan->begin));
-    return QList<TextEdit>{maxHeapSpan
-                               ? TextEdit{*maxHeapSpan, op.value}
+                        .arg(u"-Xms"_s + spanTextOrEmpty(source, initialHeapSizeSpan)),
+                    source.file(), source.lineAt(initialHeapSizeSpan->begin));
+    return QList<TextEdit>{maxHeapSizeSpan
+                               ? TextEdit{*maxHeapSizeSpan, op.value}
                                : insertOptionEdit(source, *command, op.location + op.value)};
 }
 
@@ -289,7 +292,7 @@ Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditO
     const auto setting = findJavaOption(source, *command, op.location);
     if (!setting)
         return tl::unexpected(setting.error());
-    const QString wordText = op.location + u'=' + quotedWhereNeeded(op.value);
+    const QString wordText = op.location + u'=' + shellQuotedIfNeeded(op.value);
     if (!*setting)
         return QList<TextEdit>{insertOptionEdit(source, *command, wordText)};
     const ShellSetting &existingSetting = **setting;
@@ -297,7 +300,7 @@ Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditO
         return QList<TextEdit>();
     return QList<TextEdit>{{existingSetting.valueSpan, existingSetting.spanIncludesOptionName
                                                            ? wordText
-                                                           : quotedWhereNeeded(op.value)}};
+                                                           : shellQuotedIfNeeded(op.value)}};
 }
 
 Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp &op)
@@ -330,14 +333,14 @@ Result<QList<TextEdit>> computeUnverifiedEdits(const SourceText &source, const E
 
 /// Returns `edits` if applying them really gives the script the requested value, and fails
 /// otherwise. This check is needed because the line-based parser can misread multi-line strings.
-Result<QList<TextEdit>> verifyEdits(const SourceText &source, const EditOp &op,
-                                    const QList<TextEdit> &edits)
+Result<QList<TextEdit>> editsIfEffective(const SourceText &source, const EditOp &op,
+                                         const QList<TextEdit> &edits)
 {
     const Result<SourceText> editedScript = source.withEdits(edits);
     if (!editedScript)
         return tl::unexpected(editedScript.error());
-    const Result<QList<TextEdit>> remainingEdits = computeUnverifiedEdits(*editedScript, op);
-    if (remainingEdits && remainingEdits->isEmpty())
+    const Result<QList<TextEdit>> editsStillNeeded = computeUnverifiedEdits(*editedScript, op);
+    if (editsStillNeeded && editsStillNeeded->isEmpty())
         return edits;
     return fail(Text::tr("the quotes around %1 do not match").arg(op.location), source.file(),
                 source.lineAt(edits.first().span.begin));
@@ -356,7 +359,7 @@ Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op
         return fail(Text::tr("the new value of %1 contains a line break").arg(op.location),
                     source.file());
     const Result<QList<TextEdit>> edits = computeUnverifiedEdits(source, op);
-    return edits && !edits->isEmpty() ? verifyEdits(source, op, *edits) : edits;
+    return edits && !edits->isEmpty() ? editsIfEffective(source, op, *edits) : edits;
 }
 
 Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
@@ -370,7 +373,7 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
     if (!command)
         return tl::unexpected(command.error());
     if (op.location == kHeapOption)
-        return textAt(source, findHeapSizeSpan(source, *command, op.location));
+        return spanTextOrEmpty(source, findHeapSizeSpan(source, *command, op.location));
     return findJavaOption(source, *command, op.location).map(settingTextOrEmpty);
 }
 

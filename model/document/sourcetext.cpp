@@ -17,8 +17,8 @@ constexpr QChar kByteOrderMark(0xFEFF);
 
 /// Returns the encoding called `name`, or nullopt if Qt does not support it. For UTF-16 and UTF-32,
 /// a byte order mark in `bytes` selects the byte order.
-std::optional<QStringConverter::Encoding> encodingNamed(const QByteArray &name,
-                                                        const QByteArray &bytes)
+std::optional<QStringConverter::Encoding> findEncodingByName(const QByteArray &name,
+                                                             const QByteArray &bytes)
 {
     const auto declaredEncoding = QStringConverter::encodingForName(name.constData());
     const auto bomEncoding = QStringConverter::encodingForData(bytes);
@@ -39,7 +39,7 @@ QByteArray encodeText(QStringView text, const QByteArray &encoding)
 Result<SourceText> SourceText::decode(const QByteArray &bytes, const QByteArray &encoding,
                                       const QString &file)
 {
-    const auto resolvedEncoding = encodingNamed(encoding, bytes);
+    const auto resolvedEncoding = findEncodingByName(encoding, bytes);
     if (!resolvedEncoding)
         return fail(Text::tr("the encoding %1 is not supported; save the file as UTF-8")
                         .arg(QString::fromLatin1(encoding)),
@@ -93,7 +93,7 @@ Result<SourceText> SourceText::withEdits(QList<TextEdit> edits) const
     });
     SourceText result = *this;
     result.m_xmlIndex =
-        m_xmlIndex && edits.size() == 1 ? m_xmlIndex->withPendingEdit(edits.first()) : nullptr;
+        m_xmlIndex && edits.size() == 1 ? m_xmlIndex->withEditToReparse(edits.first()) : nullptr;
     result.m_text.clear();
     result.m_text.reserve(m_text.size());
     qsizetype previousEditEnd = 0;

@@ -59,7 +59,8 @@ private:
     QByteArray m_encoding;
     QString m_newline = u"\n"_s;
     bool m_hasByteOrderMark = false;
-    /// The index cached by XmlIndex::build(), so that consecutive edits avoid parsing again.
+    /// The positions of the XML elements in this text. XmlIndex::build() caches them here, so that
+    /// consecutive edits do not parse the whole text again.
     mutable std::shared_ptr<const XmlIndex> m_xmlIndex;
 };
 

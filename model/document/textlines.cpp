@@ -18,7 +18,7 @@ qsizetype lineEnd(QStringView text, qsizetype offset)
                                                                         : lineFeedOffset;
 }
 
-qsizetype nextLine(QStringView text, qsizetype offset)
+qsizetype nextLineBegin(QStringView text, qsizetype offset)
 {
     const qsizetype lineFeedOffset = text.indexOf(u'\n', offset);
     return lineFeedOffset < 0 ? text.size() : lineFeedOffset + 1;

@@ -11,7 +11,7 @@ qsizetype lineBegin(QStringView text, qsizetype offset);
 /// Returns the offset of the next line break ("\n" or "\r\n"), or the text's size if there is none.
 qsizetype lineEnd(QStringView text, qsizetype offset);
 /// Returns the offset at which the following line begins, or the text's size on the last line.
-qsizetype nextLine(QStringView text, qsizetype offset);
+qsizetype nextLineBegin(QStringView text, qsizetype offset);
 /// Returns the leading spaces and tabs of the line that contains `offset`.
 QStringView indentationAt(QStringView text, qsizetype offset);
 /// Returns true if only spaces and tabs precede `offset` on its line.

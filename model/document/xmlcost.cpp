@@ -21,7 +21,7 @@ public:
         for (m_position = m_text.indexOf(u'<'); m_position >= 0;
              m_position = m_text.indexOf(u'<', m_position)) {
             const QStringView remainingText = m_text.sliced(m_position);
-            Result<> checkResult;
+            Result<> markupLimitCheck;
             if (remainingText.startsWith("<!--"_L1))
                 skipPast("-->"_L1, 4);
             else if (remainingText.startsWith("<![CDATA["_L1))
@@ -29,9 +29,10 @@ public:
             else if (remainingText.startsWith("<?"_L1))
                 skipPast("?>"_L1, 2);
             else
-                checkResult = remainingText.startsWith("<!"_L1) ? checkDocumentType() : checkTag();
-            if (!checkResult)
-                return checkResult;
+                markupLimitCheck =
+                    remainingText.startsWith("<!"_L1) ? checkDocumentType() : checkAttributeCount();
+            if (!markupLimitCheck)
+                return markupLimitCheck;
         }
         return {};
     }
@@ -46,7 +47,7 @@ private:
 
     /// Advances to the next unquoted `delimiter` or `>` and returns it, or a null character at the
     /// end of the text. Counts the skipped quoted strings in m_quotedStringCount.
-    QChar advanceToUnquoted(QChar delimiter)
+    QChar advanceToUnquotedDelimiter(QChar delimiter)
     {
         for (m_quotedStringCount = 0; m_position < m_text.size(); ++m_position) {
             const QChar c = m_text[m_position];
@@ -63,16 +64,16 @@ private:
 
     Result<> checkDocumentType()
     {
-        if (advanceToUnquoted(u'[') != u'[')
+        if (advanceToUnquotedDelimiter(u'[') != u'[')
             return {};
         return errorAtPosition(
             Text::tr("contains an internal DTD subset, which is not supported; remove it"));
     }
 
-    Result<> checkTag()
+    Result<> checkAttributeCount()
     {
         const qsizetype begin = m_position;
-        advanceToUnquoted(u'>');
+        advanceToUnquotedDelimiter(u'>');
         if (m_quotedStringCount <= kMaxAttributesPerTag)
             return {};
         m_position = begin;

@@ -64,20 +64,21 @@ Result<QList<TextEdit>> setValueAtPath(const XmlFile &file, const XmlPath &path,
                                     : setAttribute(file, *element, path.attribute, op.value);
 }
 
-/// Returns the ID of the element after which a new element is inserted, or -1 if `op.insertAfter`
-/// is empty or matches nothing. Fails if that path is invalid, ambiguous or not under `parent`.
+/// Returns the ID of the element after which a new element is inserted, or -1 if
+/// `op.precedingSiblingPath` is empty or matches nothing. Fails if that path is invalid, ambiguous
+/// or not under `parent`.
 Result<int> findPrecedingSibling(const XmlFile &file, int parent, const EditOp &op)
 {
-    if (op.insertAfter.isEmpty())
+    if (op.precedingSiblingPath.isEmpty())
         return -1;
-    const Result<XmlPath> path = parseXmlPath(op.insertAfter);
+    const Result<XmlPath> path = parseXmlPath(op.precedingSiblingPath);
     if (!path)
         return tl::unexpected(path.error());
     if (file.index.find(*path).isEmpty())
         return -1;
     Result<int> sibling = findUniqueElement(file, *path);
     if (sibling && file.index.element(*sibling).parent != parent)
-        return fail(Text::tr("%1 is not a sibling of %2").arg(op.insertAfter, op.location),
+        return fail(Text::tr("%1 is not a sibling of %2").arg(op.precedingSiblingPath, op.location),
                     file.source.file(),
                     file.source.lineAt(file.index.element(*sibling).startTag.begin));
     return sibling;
@@ -110,10 +111,11 @@ Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath 
 
 /// Parses the XML element inside a comment, such as `<!-- <Port>80</Port> -->` or
 /// `<!--Port>80</Port-->`. Fails if the comment contains anything else.
-Result<XmlFile> parseCommentedOutElement(const XmlFile &file, TextSpan comment)
+Result<XmlFile> parseCommentedOutElement(const XmlFile &file, TextSpan commentSpan)
 {
-    QString content =
-        file.source.text().sliced(comment.begin + 4, comment.end - comment.begin - 7).toString();
+    QString content = file.source.text()
+                          .sliced(commentSpan.begin + 4, commentSpan.end - commentSpan.begin - 7)
+                          .toString();
     const QString trimmedComment = content.trimmed();
     if (!trimmedComment.startsWith(u'<'))
         content = u'<' + content.trimmed();
@@ -135,10 +137,11 @@ QString xmlForPathStep(const XmlStep &step, const QString &content)
     QString tag = step.name;
     QStringList lines;
     for (const XmlPredicate &predicate : step.predicates) {
-        if (predicate.subject == XmlPredicate::Subject::Attribute)
-            tag += u' ' + predicate.name + u"=\""_s + escapedForXml(predicate.value) + u'"';
-        else if (predicate.subject == XmlPredicate::Subject::Child)
-            lines.append(u"<%1>%2</%1>"_s.arg(predicate.name, escapedForXml(predicate.value)));
+        if (predicate.testedPart == XmlPredicate::TestedPart::Attribute)
+            tag += u' ' + predicate.name + u"=\""_s + escapedForXmlFragment(predicate.value) + u'"';
+        else if (predicate.testedPart == XmlPredicate::TestedPart::Child)
+            lines.append(
+                u"<%1>%2</%1>"_s.arg(predicate.name, escapedForXmlFragment(predicate.value)));
     }
     if (lines.isEmpty() && !content.startsWith(u'<'))
         return content.isEmpty() ? u"<%1/>"_s.arg(tag)
@@ -173,7 +176,8 @@ Result<QList<TextEdit>> insertMissingPathElements(const XmlFile &file, const Xml
 }
 
 /// Returns a copy of `fragment` whose root element has the text `value`.
-Result<XmlFile> withRootText(const XmlFile &fragment, const QString &value, const XmlFile &target)
+Result<XmlFile> withRootElementText(const XmlFile &fragment, const QString &value,
+                                    const XmlFile &target)
 {
     const Result<QList<TextEdit>> edits = setElementText(fragment, 0, value, target.source);
     if (!edits)
@@ -213,7 +217,7 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
     if (path.steps.size() < 2)
         return missingElementError(file, path);
     if (file.index.find(path.parent()).isEmpty())
-        return insertMissingPathElements(file, path, escapedForXml(op.value));
+        return insertMissingPathElements(file, path, escapedForXmlFragment(op.value));
     const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
         return tl::unexpected(parent.error());
@@ -231,14 +235,15 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
             : Result<XmlFile>(commentedElements.first().fragment);
     if (!uncommentedFragment)
         return tl::unexpected(uncommentedFragment.error());
-    const Result<XmlFile> fragment = withRootText(*uncommentedFragment, op.value, file);
+    const Result<XmlFile> fragment = withRootElementText(*uncommentedFragment, op.value, file);
     if (!fragment)
         return tl::unexpected(fragment.error());
     if (!fragment->index.matchesStep(0, path.steps.last()))
         return pathMismatchError(file, path);
     if (commentedElements.isEmpty())
         return insertMissingElement(file, path, *fragment, op);
-    return QList<TextEdit>{{commentedElements.first().comment, fragment->markup(0).toString()}};
+    return QList<TextEdit>{
+        {commentedElements.first().comment, fragment->elementMarkup(0).toString()}};
 }
 
 Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, const EditOp &op)
@@ -253,7 +258,7 @@ Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, 
     const Result<int> element = findUniqueElement(file, path);
     if (!element)
         return tl::unexpected(element.error());
-    if (op.keepsExisting)
+    if (op.insertsOnlyIfMissing)
         return QList<TextEdit>();
     return reconcileElement(file, *element, {*fragment, 0});
 }

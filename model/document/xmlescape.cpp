@@ -102,7 +102,7 @@ Result<QString> escapedXmlAttribute(const SourceText &targetFile, QStringView va
     return withCharacterReferences(targetFile, text);
 }
 
-Result<QString> encodableMarkup(const SourceText &targetFile, const QString &markup)
+Result<QString> convertMarkupForFile(const SourceText &targetFile, const QString &markup)
 {
     QString text = markup;
     text.replace("\r\n"_L1, "\n"_L1).replace(u'\n', targetFile.newline());
@@ -113,7 +113,7 @@ Result<QString> encodableMarkup(const SourceText &targetFile, const QString &mar
     return withCharacterReferences(targetFile, text);
 }
 
-QString escapedForXml(const QString &value)
+QString escapedForXmlFragment(const QString &value)
 {
     const auto needsEscaping = [](QChar c) {
         return c < u' ' || c == u'&' || c == u'<' || c == u'"' || c == u']';

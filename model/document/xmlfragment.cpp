@@ -41,17 +41,17 @@ QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outer
 /// an empty string if none of them is indented.
 QString indentStepInside(const XmlFile &file, int parent)
 {
-    const QString outerIndent = lineIndentation(file, parent);
+    const QString parentIndent = lineIndentation(file, parent);
     QString indentStep;
     for (const int child : file.index.element(parent).children) {
-        indentStep = indentStepAt(file, file.index.element(child).startTag.begin, outerIndent);
+        indentStep = indentStepAt(file, file.index.element(child).startTag.begin, parentIndent);
         if (!indentStep.isEmpty())
             return indentStep;
     }
     for (const XmlCommentOrInstruction &commentOrInstruction :
          file.index.commentsAndInstructions()) {
         if (commentOrInstruction.parent == parent && indentStep.isEmpty())
-            indentStep = indentStepAt(file, commentOrInstruction.span.begin, outerIndent);
+            indentStep = indentStepAt(file, commentOrInstruction.span.begin, parentIndent);
     }
     return indentStep;
 }
@@ -80,8 +80,8 @@ Indentation childIndentation(const XmlFile &file, int parent, int previousSiblin
     return {lineIndentation(file, parent) + indentStep, indentStep};
 }
 
-/// Returns the indentation of `element` in characters. Measures the end tag if it starts a line,
-/// and otherwise the line of the start tag.
+/// Returns the indentation of `element` in characters. The end tag is measured if it starts a line,
+/// because the start tag of a fragment may have lost its indentation.
 qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 {
     const QStringView text = fragment.source.text();
@@ -114,7 +114,7 @@ bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 
 /// Returns the offset at which to insert an element after `sibling`. A trailing comment on the
 /// same line is skipped, so that the comment stays next to `sibling`.
-qsizetype insertionOffset(const XmlFile &file, int sibling)
+qsizetype insertionOffsetAfter(const XmlFile &file, int sibling)
 {
     const QStringView text = file.source.text();
     const XmlElement &element = file.index.element(sibling);
@@ -159,24 +159,24 @@ Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &i
                     isEndTagOnOwnLine ? insertedMarkup : insertedMarkup + whitespaceBeforeEndTag};
 }
 
-/// Returns the edit that inserts each item on its own line. `addMarkup` is called to append the
+/// Returns the edit that inserts each item on its own line. `appendMarkup` is called to append the
 /// indented markup of one item.
 template <typename Items, typename AddMarkup>
 Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int previousSibling,
-                                       const Items &items, const AddMarkup &addMarkup)
+                                       const Items &items, const AddMarkup &appendMarkup)
 {
     QString insertedMarkup;
     const Indentation indentation = childIndentation(file, parent, previousSibling);
     const QString newlineWithIndent = file.source.newline() + indentation.prefix;
     for (const auto &item : items) {
         insertedMarkup += newlineWithIndent;
-        if (const Result<> appendResult = addMarkup(insertedMarkup, item, indentation);
+        if (const Result<> appendResult = appendMarkup(insertedMarkup, item, indentation);
             !appendResult)
             return tl::unexpected(appendResult.error());
     }
     if (previousSibling < 0)
         return appendContent(file, parent, insertedMarkup);
-    const qsizetype position = insertionOffset(file, previousSibling);
+    const qsizetype position = insertionOffsetAfter(file, previousSibling);
     return TextEdit{{position, position}, insertedMarkup};
 }
 
@@ -187,24 +187,25 @@ class RepeatedElementFormatter {
 public:
     RepeatedElementFormatter() = default;
     RepeatedElementFormatter(const XmlFile &item, const XmlFile &markup)
-        : m_inputMarkupPieces(splitAtTextValues(item)),
-          m_indentedMarkupPieces(splitAtTextValues(markup))
+        : m_originalMarkupAroundValues(splitAtTextValues(item)),
+          m_indentedMarkupAroundValues(splitAtTextValues(markup))
     {
     }
 
     /// Appends the indented XML of `item` to `insertedMarkup`. Returns false and appends nothing if
-    /// `item` has other tags than the template, or contains text that needs escaping.
-    bool addMarkup(QString &insertedMarkup, QStringView item) const
+    /// its tags differ from those of the previously parsed element, or its text needs escaping.
+    bool tryAppendIndented(QString &insertedMarkup, QStringView item) const
     {
         const qsizetype originalSize = insertedMarkup.size();
-        for (qsizetype i = 0;
-             i < m_inputMarkupPieces.size() && item.startsWith(m_inputMarkupPieces[i]); ++i) {
-            insertedMarkup += m_indentedMarkupPieces[i];
-            item = item.sliced(m_inputMarkupPieces[i].size());
-            if (i + 1 == m_inputMarkupPieces.size() && item.isEmpty())
+        for (qsizetype i = 0; i < m_originalMarkupAroundValues.size() &&
+                              item.startsWith(m_originalMarkupAroundValues[i]);
+             ++i) {
+            insertedMarkup += m_indentedMarkupAroundValues[i];
+            item = item.sliced(m_originalMarkupAroundValues[i].size());
+            if (i + 1 == m_originalMarkupAroundValues.size() && item.isEmpty())
                 return true;
             const QStringView leafText = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
-            if (!isPlainText(leafText))
+            if (!isCopyableWithoutEscaping(leafText))
                 break;
             insertedMarkup += leafText;
             item = item.sliced(leafText.size());
@@ -215,7 +216,7 @@ public:
 
 private:
     /// Returns true if `leafText` is non-blank printable ASCII that needs no XML escaping.
-    static bool isPlainText(QStringView leafText)
+    static bool isCopyableWithoutEscaping(QStringView leafText)
     {
         return !leafText.trimmed().isEmpty() && std::ranges::all_of(leafText, [](QChar c) {
             return c >= u' ' && c < u'\x7f' && c != u'<' && c != u'>' && c != u'&';
@@ -231,7 +232,8 @@ private:
         qsizetype previousValueEnd = 0;
         for (const XmlElement &element : fragment.index.elements()) {
             const auto [begin, end] = element.content();
-            if (!element.children.isEmpty() || !isPlainText(text.sliced(begin, end - begin)))
+            if (!element.children.isEmpty() ||
+                !isCopyableWithoutEscaping(text.sliced(begin, end - begin)))
                 continue;
             markupSegments.append(
                 text.sliced(previousValueEnd, begin - previousValueEnd).toString());
@@ -241,13 +243,13 @@ private:
         return markupSegments;
     }
 
-    QStringList m_inputMarkupPieces;
-    QStringList m_indentedMarkupPieces;
+    QStringList m_originalMarkupAroundValues;
+    QStringList m_indentedMarkupAroundValues;
 };
 
 } // namespace
 
-QStringView XmlFile::markup(int element) const
+QStringView XmlFile::elementMarkup(int element) const
 {
     const TextSpan span = index.element(element).span();
     return source.text().sliced(span.begin, span.end - span.begin);
@@ -281,7 +283,7 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
         baseIndentWidth(fragmentElement.fragment, fragmentElement.element);
     QString result;
     for (qsizetype position = span.begin; position < span.end;) {
-        const qsizetype end = std::min(nextLine(text, position), span.end);
+        const qsizetype end = std::min(nextLineBegin(text, position), span.end);
         if (position > span.begin && !isInsideXmlValue(fragmentElement.fragment, position)) {
             const qsizetype indentWidth = indentationAt(text, position).size();
             const qsizetype relativeIndentWidth =
@@ -296,7 +298,7 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
         result += text.sliced(position, end - position);
         position = end;
     }
-    return encodableMarkup(file.source, result);
+    return convertMarkupForFile(file.source, result);
 }
 
 Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
@@ -311,15 +313,15 @@ Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSib
         });
 }
 
-Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
-                             const QStringList &items)
+Result<TextEdit> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
+                                        const QStringList &fragmentTexts)
 {
-    RepeatedElementFormatter itemFormatter;
+    RepeatedElementFormatter repeatedElementFormatter;
     return insertOnSeparateLines(
-        file, parent, previousSibling, items,
+        file, parent, previousSibling, fragmentTexts,
         [&](QString &insertedMarkup, const QString &item,
             const Indentation &indentation) -> Result<> {
-            if (itemFormatter.addMarkup(insertedMarkup, item))
+            if (repeatedElementFormatter.tryAppendIndented(insertedMarkup, item))
                 return {};
             const Result<XmlFile> fragment = parseFragment(item, file.source.file());
             if (!fragment)
@@ -328,7 +330,7 @@ Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSiblin
             const Result<XmlFile> parsedMarkup = markup.and_then(
                 [&](const QString &text) { return parseFragment(text, file.source.file()); });
             if (parsedMarkup)
-                itemFormatter = RepeatedElementFormatter(*fragment, *parsedMarkup);
+                repeatedElementFormatter = RepeatedElementFormatter(*fragment, *parsedMarkup);
             return markup.map([&](const QString &text) { insertedMarkup += text; });
         });
 }
@@ -339,7 +341,7 @@ TextEdit removeElement(const XmlFile &file, int element)
     const TextSpan span = file.index.element(element).span();
     const qsizetype end = lineEnd(text, span.end);
     if (startsLine(text, span.begin) && text.sliced(span.end, end - span.end).trimmed().isEmpty())
-        return {{lineBegin(text, span.begin), nextLine(text, span.end)}, {}};
+        return {{lineBegin(text, span.begin), nextLineBegin(text, span.end)}, {}};
     return {span, {}};
 }
 

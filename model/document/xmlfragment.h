@@ -16,7 +16,7 @@ struct XmlFile {
     XmlIndex index;
 
     /// Returns the source text of the element with this ID, including its start and end tags.
-    QStringView markup(int element) const;
+    QStringView elementMarkup(int element) const;
 };
 
 /// Parses an XML fragment with one root element. `file` is the name of the destination file, for
@@ -42,7 +42,7 @@ Indentation indentationOf(const XmlFile &file, int element);
 /// `file`.
 ///
 /// The fragment must be indented by 4 spaces per level. Lines inside leaf texts and attribute
-/// values are not reindented. Fails if encodableMarkup() fails.
+/// values are not reindented. Fails if convertMarkupForFile() fails.
 Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragmentElement,
                                const Indentation &indentation);
 
@@ -53,10 +53,10 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
 Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
                                 const QList<FragmentElement> &elements);
 
-/// Returns the edit that inserts the XML fragments in `items` as children of `parent`. Works like
+/// Returns the edit that inserts the `fragmentTexts` as children of `parent`. Works like
 /// insertElements(), but takes unparsed text and also fails if a fragment is malformed.
-Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
-                             const QStringList &items);
+Result<TextEdit> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
+                                        const QStringList &fragmentTexts);
 
 /// Returns the edit that removes the element, and its line if nothing else is on that line.
 TextEdit removeElement(const XmlFile &file, int element);

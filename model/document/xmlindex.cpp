@@ -16,7 +16,7 @@ namespace {
 constexpr qsizetype kMaxElementDepth = 200;
 /// The capacity of the cache of parsed XML files, in characters of source text. This is several
 /// times the size of the XML configuration files of one node.
-constexpr qsizetype kIndexCacheCapacity = 500'000;
+constexpr qsizetype kMaxCachedCharacters = 500'000;
 
 bool isXmlSpace(QChar c)
 {
@@ -72,7 +72,7 @@ void shiftOffsets(XmlElement &element, qsizetype offsetChange)
 /// Builds an XmlIndex by recording text offsets while QXmlStreamReader parses the document.
 class XmlIndexBuilder {
 public:
-    /// Prepares to parse `text`, which is either the whole of `source` or one of its elements.
+    /// Prepares to parse `text`, which is the whole text of `source` or the markup of one element.
     XmlIndexBuilder(const SourceText &source, QStringView text) : m_source(source), m_text(text)
     {
         m_reader.setNamespaceProcessing(false);
@@ -115,9 +115,9 @@ private:
     {
         switch (m_reader.tokenType()) {
         case QXmlStreamReader::StartElement:
-            return startElement();
+            return handleStartTag();
         case QXmlStreamReader::EndElement:
-            endElement();
+            handleEndTag();
             break;
         case QXmlStreamReader::Characters:
             if (!m_openElementIds.isEmpty())
@@ -150,7 +150,7 @@ private:
         return {};
     }
 
-    Result<> startElement()
+    Result<> handleStartTag()
     {
         if (m_openElementIds.size() >= kMaxElementDepth)
             return errorAtCurrentLine(
@@ -177,7 +177,7 @@ private:
         return {};
     }
 
-    void endElement()
+    void handleEndTag()
     {
         XmlElement &element = m_index.m_elements[m_openElementIds.takeLast()];
         const qsizetype end = offset();
@@ -220,7 +220,7 @@ const XmlAttribute *XmlElement::attribute(const QString &attributeName) const
     return matchingAttribute == attributes.cend() ? nullptr : &*matchingAttribute;
 }
 
-std::shared_ptr<const XmlIndex> XmlIndex::withPendingEdit(const TextEdit &edit) const
+std::shared_ptr<const XmlIndex> XmlIndex::withEditToReparse(const TextEdit &edit) const
 {
     if (m_pendingEdit)
         return nullptr;
@@ -229,7 +229,7 @@ std::shared_ptr<const XmlIndex> XmlIndex::withPendingEdit(const TextEdit &edit) 
     return copy;
 }
 
-std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &editedText) const
+std::optional<XmlIndex> XmlIndex::indexAfterPendingEdit(const SourceText &editedText) const
 {
     const auto [begin, end] = m_pendingEdit->span;
     const auto followingElement =
@@ -248,18 +248,18 @@ std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &editedText)
         hasCommentsOrInstructions)
         return std::nullopt;
     const qsizetype lengthChange = m_pendingEdit->replacement.size() - (end - begin);
-    const Result<XmlIndex> editedElementIndex =
+    const Result<XmlIndex> reparsedElement =
         XmlIndexBuilder(editedText,
                         editedText.text().sliced(span.begin, span.end - span.begin + lengthChange))
             .parse();
-    if (!editedElementIndex || editedElementIndex->m_elements.size() != 1 ||
-        !editedElementIndex->m_commentsAndInstructions.isEmpty())
+    if (!reparsedElement || reparsedElement->m_elements.size() != 1 ||
+        !reparsedElement->m_commentsAndInstructions.isEmpty())
         return std::nullopt;
 
     XmlIndex updatedIndex = *this;
     updatedIndex.m_pendingEdit.reset();
     XmlElement &newElement = updatedIndex.m_elements[editedElementId];
-    newElement = editedElementIndex->m_elements.first();
+    newElement = reparsedElement->m_elements.first();
     newElement.parent = oldElement.parent;
     shiftOffsets(newElement, span.begin);
     for (int ancestor = oldElement.parent; ancestor >= 0; ancestor = m_elements[ancestor].parent)
@@ -279,13 +279,13 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
     if (source.m_xmlIndex && !source.m_xmlIndex->m_pendingEdit)
         return *source.m_xmlIndex;
     if (const auto updatedIndex =
-            source.m_xmlIndex ? source.m_xmlIndex->applyPendingEdit(source) : std::nullopt) {
+            source.m_xmlIndex ? source.m_xmlIndex->indexAfterPendingEdit(source) : std::nullopt) {
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*updatedIndex);
         return *updatedIndex;
     }
     // The index is cached by text, because several callers parse the same file and most files are
     // identical on all nodes of a cluster.
-    thread_local QCache<QString, XmlIndex> indexCache(kIndexCacheCapacity);
+    thread_local QCache<QString, XmlIndex> indexCache(kMaxCachedCharacters);
     const QString text = source.m_text;
     if (const XmlIndex *cachedIndex = indexCache.object(text)) {
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*cachedIndex);
@@ -305,19 +305,19 @@ bool XmlIndex::matchesStep(int id, const XmlStep &step) const
 {
     const XmlElement &candidate = m_elements[id];
     const auto matchesPredicate = [&](const XmlPredicate &predicate) {
-        switch (predicate.subject) {
-        case XmlPredicate::Subject::Attribute: {
+        switch (predicate.testedPart) {
+        case XmlPredicate::TestedPart::Attribute: {
             const XmlAttribute *matchingAttribute = candidate.attribute(predicate.name);
             return matchingAttribute &&
                    matchingAttribute->value.trimmed() == predicate.value.trimmed();
         }
-        case XmlPredicate::Subject::Child:
+        case XmlPredicate::TestedPart::Child:
             return std::any_of(
                 candidate.children.cbegin(), candidate.children.cend(), [&](int childId) {
                     return m_elements[childId].name == predicate.name &&
                            m_elements[childId].text.trimmed() == predicate.value.trimmed();
                 });
-        case XmlPredicate::Subject::OwnText:
+        case XmlPredicate::TestedPart::OwnText:
             return candidate.text.trimmed() == predicate.value.trimmed();
         }
         return false;

@@ -75,19 +75,20 @@ public:
     bool matchesStep(int id, const XmlStep &step) const;
     /// Returns a copy of this index that remembers `edit`, so that the next build() reparses only
     /// the edited element. Returns nullptr if this index already remembers an edit.
-    std::shared_ptr<const XmlIndex> withPendingEdit(const TextEdit &edit) const;
+    std::shared_ptr<const XmlIndex> withEditToReparse(const TextEdit &edit) const;
 
 private:
     friend class XmlIndexBuilder;
 
-    /// Returns the index of `editedText` by reparsing only the edited element. Returns nullopt if
-    /// the edit spans several elements, or if the element has children or comments.
-    std::optional<XmlIndex> applyPendingEdit(const SourceText &editedText) const;
+    /// Returns the index of `editedText`, the text after m_pendingEdit, by reparsing only the
+    /// edited element. Returns nullopt unless the edit is inside one element that contains neither
+    /// child elements nor comments.
+    std::optional<XmlIndex> indexAfterPendingEdit(const SourceText &editedText) const;
 
     QList<XmlElement> m_elements; ///< All elements in document order, starting with the root.
     QList<XmlCommentOrInstruction> m_commentsAndInstructions;
-    /// A text edit that was made after this index was built. The index's offsets do not reflect the
-    /// edit until build() calls applyPendingEdit().
+    /// A text edit that the offsets in this index do not reflect yet. The next build() uses it to
+    /// reparse only the edited element.
     std::optional<TextEdit> m_pendingEdit;
 };
 

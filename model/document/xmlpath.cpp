@@ -21,7 +21,7 @@ public:
             if (!path.steps.isEmpty() && consume(u'@')) {
                 path.attribute = readXmlName();
                 if (path.attribute.isEmpty())
-                    return syntaxError(expectedNameText());
+                    return syntaxError(nameTokenDescription());
                 if (m_position < m_text.size())
                     return syntaxError(Text::tr("the end of the path"));
                 return path;
@@ -55,13 +55,13 @@ private:
     {
         XmlPredicate predicate;
         if (consume(u'.')) {
-            predicate.subject = XmlPredicate::Subject::OwnText;
+            predicate.testedPart = XmlPredicate::TestedPart::OwnText;
         } else {
-            predicate.subject =
-                consume(u'@') ? XmlPredicate::Subject::Attribute : XmlPredicate::Subject::Child;
+            predicate.testedPart = consume(u'@') ? XmlPredicate::TestedPart::Attribute
+                                                 : XmlPredicate::TestedPart::Child;
             predicate.name = readXmlName();
             if (predicate.name.isEmpty())
-                return syntaxError(expectedNameText());
+                return syntaxError(nameTokenDescription());
         }
         if (!consume(u'='))
             return syntaxError(u"="_s);
@@ -100,7 +100,7 @@ private:
         return m_text.sliced(begin, m_position - begin).toString();
     }
 
-    static QString expectedNameText() { return Text::tr("a name"); }
+    static QString nameTokenDescription() { return Text::tr("a name"); }
 
     tl::unexpected<Error> syntaxError(const QString &expectedToken) const
     {
@@ -114,12 +114,12 @@ private:
 
 QString predicateText(const XmlPredicate &predicate)
 {
-    const QString subjectText = predicate.subject == XmlPredicate::Subject::OwnText ? u"."_s
-                                : predicate.subject == XmlPredicate::Subject::Attribute
-                                    ? u'@' + predicate.name
-                                    : predicate.name;
+    const QString testedPartText =
+        predicate.testedPart == XmlPredicate::TestedPart::OwnText     ? u"."_s
+        : predicate.testedPart == XmlPredicate::TestedPart::Attribute ? u'@' + predicate.name
+                                                                      : predicate.name;
     const QChar quote = predicate.value.contains(u'\'') ? u'"' : u'\'';
-    return u'[' + subjectText + u'=' + quote + predicate.value + quote + u']';
+    return u'[' + testedPartText + u'=' + quote + predicate.value + quote + u']';
 }
 
 } // namespace

@@ -10,12 +10,12 @@ namespace das {
 
 /// A bracketed condition in an XML path. Values are compared after unescaping and trimming.
 struct XmlPredicate {
-    enum class Subject : quint8 {
+    enum class TestedPart : quint8 {
         Attribute, ///< `[@name='value']` tests the value of an attribute.
         Child,     ///< `[name='value']` tests the text of a child element.
         OwnText,   ///< `[.='value']` tests the text of the element itself.
     };
-    Subject subject = Subject::Attribute;
+    TestedPart testedPart = TestedPart::Attribute;
     QString name; ///< The name of the attribute or child element. It is empty for OwnText.
     QString value;
 

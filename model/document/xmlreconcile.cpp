@@ -51,28 +51,29 @@ public:
     {
         for (const int child : file.index.element(parent).children)
             m_existingChildIdsByName[file.index.element(child).name].append(child);
-        for (const int child : desiredChildren())
+        for (const int child : allDesiredChildIds())
             m_desiredChildIdsByName[desiredElement.fragment.index.element(child).name].append(
                 child);
         for (auto it = m_desiredChildIdsByName.begin(); it != m_desiredChildIdsByName.end(); ++it)
             pairChildrenWithSameName(it.value(), m_existingChildIdsByName[it.key()]);
     }
 
-    const QList<int> &desiredChildren() const
+    const QList<int> &allDesiredChildIds() const
     {
         return m_desiredElement.fragment.index.element(m_desiredElement.element).children;
     }
     /// Returns the ID of the file's element that matches the fragment's child, or -1 if none does.
-    int matchingExistingChild(int desiredChild) const
+    int matchingExistingChildId(int desiredChildId) const
     {
-        return m_existingIdByDesiredId.value(desiredChild, -1);
+        return m_existingIdByDesiredId.value(desiredChildId, -1);
     }
 
 private:
     /// Decides which existing XML element each desired element updates. All have the same tag.
     ///
-    /// Elements that need no change are paired first, and the rest are paired by a key such as the
-    /// `name` attribute. If both lists have just one element, only the key attributes must agree.
+    /// Elements that need no change are paired first, and the rest are paired by ElementIdentity.
+    /// If each list has just one element, the two are paired unless their `name`, `id` or `key`
+    /// attribute differs.
     void pairChildrenWithSameName(QList<int> &desiredChildIds, QList<int> &existingChildIds)
     {
         const auto desiredChildIdentity = [this](int child) {
@@ -88,31 +89,33 @@ private:
             return;
         }
         pairMatchingChildren(
-            desiredChildIds, existingChildIds, [&](int desiredChild, int existingChild) {
-                return alreadyMatchesFragment(m_file, existingChild,
-                                              {m_desiredElement.fragment, desiredChild});
+            desiredChildIds, existingChildIds, [&](int desiredChildId, int existingChildId) {
+                return alreadyMatchesFragment(m_file, existingChildId,
+                                              {m_desiredElement.fragment, desiredChildId});
             });
-        pairMatchingChildren(
-            desiredChildIds, existingChildIds, [&](int desiredChild, int existingChild) {
-                return desiredChildIdentity(desiredChild) == existingChildIdentity(existingChild);
-            });
+        pairMatchingChildren(desiredChildIds, existingChildIds,
+                             [&](int desiredChildId, int existingChildId) {
+                                 return desiredChildIdentity(desiredChildId) ==
+                                        existingChildIdentity(existingChildId);
+                             });
     }
 
     template <typename Predicate>
     void pairMatchingChildren(QList<int> &desiredChildIds, QList<int> &existingChildIds,
                               const Predicate &isMatch)
     {
-        for (auto desiredChild = desiredChildIds.begin(); desiredChild != desiredChildIds.end();) {
-            const auto matchedChild = std::find_if(
+        for (auto desiredChildId = desiredChildIds.begin();
+             desiredChildId != desiredChildIds.end();) {
+            const auto matchedChildId = std::find_if(
                 existingChildIds.begin(), existingChildIds.end(),
-                [&](int existingChild) { return isMatch(*desiredChild, existingChild); });
-            if (matchedChild == existingChildIds.end()) {
-                ++desiredChild;
+                [&](int existingChildId) { return isMatch(*desiredChildId, existingChildId); });
+            if (matchedChildId == existingChildIds.end()) {
+                ++desiredChildId;
                 continue;
             }
-            m_existingIdByDesiredId.insert(*desiredChild, *matchedChild);
-            existingChildIds.erase(matchedChild);
-            desiredChild = desiredChildIds.erase(desiredChild);
+            m_existingIdByDesiredId.insert(*desiredChildId, *matchedChildId);
+            existingChildIds.erase(matchedChildId);
+            desiredChildId = desiredChildIds.erase(desiredChildId);
         }
     }
 
@@ -123,25 +126,25 @@ private:
     QHash<int, int> m_existingIdByDesiredId;
 };
 
-/// Collects the text edits of several operations. If any operation failed, result() returns the
-/// last error instead of the edits.
+/// Collects the text edits of several operations. If any operation failed, editsOrLastError()
+/// returns the last error instead of the edits.
 class EditCollector {
 public:
-    void addEditsOrError(Result<QList<TextEdit>> edits)
+    void collect(Result<QList<TextEdit>> edits)
     {
         if (!edits)
             m_error = edits.error();
         else
             m_edits += *edits;
     }
-    void addEditsOrError(const Result<TextEdit> &edit)
+    void collect(const Result<TextEdit> &edit)
     {
         if (!edit)
             m_error = edit.error();
         else
             m_edits.append(*edit);
     }
-    Result<QList<TextEdit>> result() const
+    Result<QList<TextEdit>> editsOrLastError() const
     {
         if (m_error)
             return tl::unexpected(*m_error);
@@ -171,21 +174,21 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
     // The new elements, keyed by the ID of the sibling that they follow.
     QMap<int, QList<FragmentElement>> newElementsByPreviousSibling;
     int previousSibling = -1;
-    for (const int desiredChildId : pairing.desiredChildren()) {
-        const int matchedChild = pairing.matchingExistingChild(desiredChildId);
-        if (matchedChild < 0) {
+    for (const int desiredChildId : pairing.allDesiredChildIds()) {
+        const int matchedChildId = pairing.matchingExistingChildId(desiredChildId);
+        if (matchedChildId < 0) {
             newElementsByPreviousSibling[previousSibling].append(
                 {desiredElement.fragment, desiredChildId});
             continue;
         }
-        edits.addEditsOrError(
-            reconcileElement(file, matchedChild, {desiredElement.fragment, desiredChildId}));
-        previousSibling = matchedChild;
+        edits.collect(
+            reconcileElement(file, matchedChildId, {desiredElement.fragment, desiredChildId}));
+        previousSibling = matchedChildId;
     }
     for (auto it = newElementsByPreviousSibling.cbegin(); it != newElementsByPreviousSibling.cend();
          ++it)
-        edits.addEditsOrError(insertElements(file, element, it.key(), it.value()));
-    return edits.result();
+        edits.collect(insertElements(file, element, it.key(), it.value()));
+    return edits.editsOrLastError();
 }
 
 } // namespace
@@ -193,25 +196,25 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
 Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
                                          const FragmentElement &desiredElement)
 {
-    const XmlElement &existingElement = file.index.element(element);
-    const XmlElement &desiredXmlElement =
+    const XmlElement &existingContent = file.index.element(element);
+    const XmlElement &desiredContent =
         desiredElement.fragment.index.element(desiredElement.element);
     const bool existingHasOnlyText =
-        existingElement.children.isEmpty() && !existingElement.text.trimmed().isEmpty();
+        existingContent.children.isEmpty() && !existingContent.text.trimmed().isEmpty();
     const bool desiredHasOnlyText =
-        desiredXmlElement.children.isEmpty() && !desiredXmlElement.text.trimmed().isEmpty();
-    if (existingElement.name != desiredXmlElement.name ||
-        (existingHasOnlyText && !desiredXmlElement.children.isEmpty()) ||
-        (desiredHasOnlyText && !existingElement.children.isEmpty()))
+        desiredContent.children.isEmpty() && !desiredContent.text.trimmed().isEmpty();
+    if (existingContent.name != desiredContent.name ||
+        (existingHasOnlyText && !desiredContent.children.isEmpty()) ||
+        (desiredHasOnlyText && !existingContent.children.isEmpty()))
         return replaceElement(file, element, desiredElement);
     EditCollector edits;
-    for (const XmlAttribute &attribute : desiredXmlElement.attributes)
-        edits.addEditsOrError(setAttribute(file, element, attribute.name, attribute.value));
+    for (const XmlAttribute &attribute : desiredContent.attributes)
+        edits.collect(setAttribute(file, element, attribute.name, attribute.value));
     if (existingHasOnlyText || desiredHasOnlyText)
-        edits.addEditsOrError(setElementText(file, element, desiredXmlElement.text, file.source));
-    else if (!desiredXmlElement.children.isEmpty())
-        edits.addEditsOrError(mergeChildElements(file, element, desiredElement));
-    return edits.result();
+        edits.collect(setElementText(file, element, desiredContent.text, file.source));
+    else if (!desiredContent.children.isEmpty())
+        edits.collect(mergeChildElements(file, element, desiredElement));
+    return edits.editsOrLastError();
 }
 
 Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
@@ -219,20 +222,20 @@ Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
 {
     EditCollector edits;
     const QList<int> &existingChildIds = file.index.element(parent).children;
-    const qsizetype pairedChildCount = std::min(existingChildIds.size(), childFragments.size());
-    for (qsizetype i = 0; i < pairedChildCount; ++i) {
+    const qsizetype commonChildCount = std::min(existingChildIds.size(), childFragments.size());
+    for (qsizetype i = 0; i < commonChildCount; ++i) {
         const Result<XmlFile> childFragment = parseFragment(childFragments[i], file.source.file());
         if (!childFragment)
             return tl::unexpected(childFragment.error());
-        edits.addEditsOrError(reconcileElement(file, existingChildIds[i], {*childFragment, 0}));
+        edits.collect(reconcileElement(file, existingChildIds[i], {*childFragment, 0}));
     }
-    for (qsizetype i = pairedChildCount; i < existingChildIds.size(); ++i)
-        edits.addEditsOrError(removeElement(file, existingChildIds[i]));
-    if (pairedChildCount < childFragments.size())
-        edits.addEditsOrError(insertItems(file, parent,
-                                          existingChildIds.isEmpty() ? -1 : existingChildIds.last(),
-                                          childFragments.mid(pairedChildCount)));
-    return edits.result();
+    for (qsizetype i = commonChildCount; i < existingChildIds.size(); ++i)
+        edits.collect(removeElement(file, existingChildIds[i]));
+    if (commonChildCount < childFragments.size())
+        edits.collect(parseAndInsertElements(
+            file, parent, existingChildIds.isEmpty() ? -1 : existingChildIds.last(),
+            childFragments.mid(commonChildCount)));
+    return edits.editsOrLastError();
 }
 
 } // namespace das

@@ -38,7 +38,7 @@ void findSparkKeysWithoutSeparator(PackFiles &files, const EditTemplate &editRul
 {
     const PackDocument &file = files.document(editRule.path, editRule.kind);
     const QString &key = editRule.op.location;
-    for (const Property &property : propertiesOf(file.source)) {
+    for (const Property &property : parseProperties(file.source)) {
         if (property.key.size() > key.size() && property.key.startsWith(key) &&
             property.key[key.size()] != u'.')
             home.sparkKeysWithoutSeparator.append(

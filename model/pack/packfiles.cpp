@@ -28,7 +28,7 @@ Result<PackDocument> readDocument(const PackSource &pack, const QString &path, D
 ConfigValue findPropertyValue(const PackDocument &document, const QString &key)
 {
     ConfigValue value{.place = {document.file, 0}};
-    for (const Property &property : propertiesOf(document.source)) {
+    for (const Property &property : parseProperties(document.source)) {
         if (property.key == key)
             value = {property.value, {document.file, document.lines.at(property.begin)}, true};
     }

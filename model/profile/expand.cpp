@@ -30,7 +30,7 @@ QString substitutePlaceholders(const QStringList &literalsAndPlaceholders, const
         const QString value =
             (literalsAndPlaceholders[i].startsWith(u"item.") ? loopVariables : facts.texts)
                 .value(literalsAndPlaceholders[i]);
-        text.append(shouldEscapeForXml ? escapedForXml(value) : value)
+        text.append(shouldEscapeForXml ? escapedForXmlFragment(value) : value)
             .append(literalsAndPlaceholders[i + 1]);
     }
     return text;
@@ -40,8 +40,8 @@ EditOp fillEditPlaceholders(EditOp op, const Facts &facts, const TextMap &loopVa
 {
     op.location =
         substitutePlaceholders(splitAtPlaceholders(op.location), facts, loopVariables, false);
-    op.insertAfter =
-        substitutePlaceholders(splitAtPlaceholders(op.insertAfter), facts, loopVariables, false);
+    op.precedingSiblingPath = substitutePlaceholders(splitAtPlaceholders(op.precedingSiblingPath),
+                                                     facts, loopVariables, false);
     op.value = substitutePlaceholders(splitAtPlaceholders(op.value), facts, loopVariables,
                                       op.verb == EditVerb::Ensure);
     return op;

@@ -264,8 +264,8 @@ private:
         EditTemplate edit = readRuleAttributes(element);
         edit.op.verb = verb;
         edit.op.value = takesXmlFragment ? m_xml.cdata(element) : element.attribute(u"value"_s);
-        edit.op.insertAfter = element.attribute(u"after"_s);
-        edit.op.keepsExisting = m_xml.boolean(element, u"once"_s);
+        edit.op.precedingSiblingPath = element.attribute(u"after"_s);
+        edit.op.insertsOnlyIfMissing = m_xml.boolean(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
         edit.path = file.path;
         edit.kind = file.kind;
@@ -318,7 +318,7 @@ private:
     {
         if (edit.kind != DocumentKind::Xml)
             return;
-        for (const QString &path : {edit.op.location, edit.op.insertAfter}) {
+        for (const QString &path : {edit.op.location, edit.op.precedingSiblingPath}) {
             const Result<XmlPath> parsedPath = parseXmlPath(path);
             if (!path.isEmpty() && !parsedPath)
                 m_xml.refuse(element, parsedPath.error().message);
@@ -328,7 +328,8 @@ private:
     void checkPlaceholders(const QDomElement &element, const EditTemplate &edit)
     {
         const Facts &exampleVariables = exampleTemplateVariables();
-        const QString textWithPlaceholders = edit.op.location + edit.op.value + edit.op.insertAfter;
+        const QString textWithPlaceholders =
+            edit.op.location + edit.op.value + edit.op.precedingSiblingPath;
         for (const QString &name : placeholdersIn(textWithPlaceholders)) {
             if (!exampleVariables.texts.contains(name) &&
                 !exampleVariables.lists.value(edit.forEach).value(0).contains(name))

@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const auto source = fuzz::takeFile(input, DocumentKind::Properties);
     if (!source)
         return 0;
-    const QList<Property> entries = propertiesOf(*source);
+    const QList<Property> entries = parseProperties(*source);
     if (place < entries.size())
         op.location = entries[place].key;
     // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.

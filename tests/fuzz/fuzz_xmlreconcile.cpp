@@ -18,7 +18,7 @@ XmlStep stepTo(const QString &fragment, bool byAttribute)
     const XmlElement &root = parsed->index.element(0);
     XmlStep step{root.name, {}};
     if (byAttribute && !root.attributes.isEmpty() && !root.attributes.first().value.contains(u'"'))
-        step.predicates.append({XmlPredicate::Subject::Attribute, root.attributes.first().name,
+        step.predicates.append({XmlPredicate::TestedPart::Attribute, root.attributes.first().name,
                                 root.attributes.first().value});
     return step;
 }
@@ -46,7 +46,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
         op.value = fragment;
         place.steps.append(stepTo(fragment, byAttribute));
         if (const auto &children = index->element(id).children; sibling < children.size())
-            op.insertAfter = test::xmlPathToElement(*index, children[sibling]).text();
+            op.precedingSiblingPath = test::xmlPathToElement(*index, children[sibling]).text();
     }
     op.location = place.text();
     // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.

@@ -50,7 +50,7 @@ QMap<QString, QString> propertiesIn(const PackSource &pack, const QString &path)
     const Result<SourceText> source =
         decodeDocument(DocumentKind::Properties, bytesIn(pack, path), path);
     if (source) {
-        for (const Property &entry : propertiesOf(*source))
+        for (const Property &entry : parseProperties(*source))
             values.insert(entry.key, entry.value);
     }
     return values;

@@ -157,7 +157,7 @@ private slots:
 
     void escaped_value_is_safe_in_text_and_attribute()
     {
-        QCOMPARE(escapedForXml(u"a<b>&\"'\n]]>"_s), u"a&lt;b>&amp;&quot;'&#10;]]&gt;"_s);
+        QCOMPARE(escapedForXmlFragment(u"a<b>&\"'\n]]>"_s), u"a&lt;b>&amp;&quot;'&#10;]]&gt;"_s);
     }
 };
 

@@ -18,9 +18,9 @@ private slots:
         QVERIFY_OK(path);
         const XmlPath expected{{{u"a"_s, {}},
                                 {u"n:b-c.d"_s,
-                                 {{XmlPredicate::Subject::Attribute, u"x"_s, u"1"_s},
-                                  {XmlPredicate::Subject::Child, u"y"_s, u"it's"_s},
-                                  {XmlPredicate::Subject::OwnText, {}, {}}}}},
+                                 {{XmlPredicate::TestedPart::Attribute, u"x"_s, u"1"_s},
+                                  {XmlPredicate::TestedPart::Child, u"y"_s, u"it's"_s},
+                                  {XmlPredicate::TestedPart::OwnText, {}, {}}}}},
                                u"s:z"_s};
         QCOMPARE(*path, expected);
     }

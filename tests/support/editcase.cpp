@@ -80,7 +80,7 @@ struct EditCaseReader {
         else if (name == "op"_L1)
             parseOperation(value);
         else if (name == "after"_L1 && !testCase.ops.isEmpty())
-            testCase.ops.last().insertAfter = value;
+            testCase.ops.last().precedingSiblingPath = value;
         else if (name == "error"_L1)
             testCase.error = value;
         else if (name == "encoding"_L1)

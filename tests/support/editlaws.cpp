@@ -51,7 +51,7 @@ bool areUneditedBytesUnchanged(const SourceText &source, const SourceText &edite
 QStringList propertiesExceptTarget(const SourceText &source, const EditOp &op)
 {
     QStringList values;
-    for (const Property &property : propertiesOf(source)) {
+    for (const Property &property : parseProperties(source)) {
         if (property.key != op.location)
             values += property.key + u'=' + property.value;
     }
@@ -213,14 +213,14 @@ XmlPath xmlPathToElement(const XmlIndex &index, int id)
         for (const XmlAttribute &attribute : element.attributes) {
             if (fitsInXPathQuotes(attribute.value) && ancestor != id)
                 step.predicates.append(
-                    {XmlPredicate::Subject::Attribute, attribute.name, attribute.value});
+                    {XmlPredicate::TestedPart::Attribute, attribute.name, attribute.value});
         }
         for (const int child : element.children) {
             const XmlElement &childElement = index.element(child);
             if (child != id && childElement.children.isEmpty() &&
                 fitsInXPathQuotes(childElement.text))
                 step.predicates.append(
-                    {XmlPredicate::Subject::Child, childElement.name, childElement.text});
+                    {XmlPredicate::TestedPart::Child, childElement.name, childElement.text});
         }
         path.steps.prepend(step);
     }
@@ -230,7 +230,7 @@ XmlPath xmlPathToElement(const XmlIndex &index, int id)
 XmlPath withoutChildPredicates(XmlPath path)
 {
     path.steps.last().predicates.removeIf([](const XmlPredicate &predicate) {
-        return predicate.subject == XmlPredicate::Subject::Child;
+        return predicate.testedPart == XmlPredicate::TestedPart::Child;
     });
     return path;
 }
