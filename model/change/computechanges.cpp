@@ -29,7 +29,7 @@ namespace {
 QList<FileEdits> collectEditsPerFile(const ProductProfile &profile, const Facts &templateVariables)
 {
     QList<FileEdits> files;
-    for (const FileTemplate &file : profile.files) {
+    for (const FileEditRules &file : profile.files) {
         if (!templateVariables.satisfies(file.condition))
             continue;
         const auto editsForSameFile = std::ranges::find(files, file.path, &FileEdits::path);
@@ -80,8 +80,8 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
                                      const PackSource &pack)
 {
     QList<FileChange> files;
-    for (const CopyTemplate &copyRule : profile.copies) {
-        for (const TextMap &jarInfo : templateVariables.lists.value(copyRule.forEach)) {
+    for (const FileCopyRule &copyRule : profile.copyRules) {
+        for (const TextMap &jarInfo : templateVariables.lists.value(copyRule.loopListName)) {
             const QString path = copyRule.destinationFolder + u'/' + jarInfo[u"item.fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(jarInfo[u"item.path"_s]);
             if (!bytes)
@@ -130,7 +130,8 @@ Result<> checkPasswordCharacters(const QString &password, const QString &key)
 /// Any change of a JDBC URL that contains a password also requires a new password.
 Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames &installedSettings)
 {
-    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+    for (const auto &[databaseKey, datasource] :
+         installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         const QString url = templateVariables.texts.value(databaseKey + u".url"_s);
         if (templateVariables.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(databaseKey)) &&
             datasource.variable.isEmpty() &&
@@ -154,7 +155,8 @@ Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
                                      const HomeNames &installedSettings)
 {
     QMap<QString, QString> databaseKeyByDatasource;
-    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+    for (const auto &[databaseKey, datasource] :
+         installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         if (!templateVariables.satisfies(databaseKey + u".isPlanned"_s))
             continue;
         const QString otherDatabaseKey =
@@ -183,7 +185,7 @@ Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
 QString missingPasswordName(const Facts &templateVariables, const HomeNames &installedSettings,
                             const Secrets &secrets, const NodeChanges &changes)
 {
-    for (const QString &databaseKey : installedSettings.sources.keys()) {
+    for (const QString &databaseKey : installedSettings.datasourcesByDatabaseKey.keys()) {
         if (!secrets.contains(kDatabasePasswordName) &&
             templateVariables.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(databaseKey)) &&
             templateVariables.texts.value(databaseKey + u".plainPassword"_s).isEmpty())
@@ -297,7 +299,7 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
         m_jarsToCopy = std::move(*jarChanges);
     }
     changes.files.append(*m_jarsToCopy);
-    if (m_plan.cluster.secureVault && m_installedSettings->isVaultEncrypted) {
+    if (m_plan.cluster.secureVault && m_installedSettings->hasCipherToolRun) {
         addPlainTextSecretsNote(m_profile, m_packReader, changes);
     } else if (m_plan.cluster.secureVault) {
         if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_packReader, changes);
@@ -327,7 +329,7 @@ Result<> PackChanges::applyEditsToFile(const FileEdits &file, const QStringList 
         nodeChanges.notes.append(missingFileNote(file, hasRoleFlags));
         return {};
     }
-    nodeChanges.flagsInLauncher = nodeChanges.flagsInLauncher || hasRoleFlags;
+    nodeChanges.launcherHasRoleFlags = nodeChanges.launcherHasRoleFlags || hasRoleFlags;
     const Result<EditedBytes> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
@@ -394,9 +396,10 @@ QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterP
         if (roleFlags.isEmpty())
             continue;
         const QList<FileEdits> files = collectEditsPerFile(profile, factsFor(profile, plan, node));
-        changes.flagsInLauncher = std::ranges::any_of(files, [&roleFlags](const FileEdits &file) {
-            return writesRoleFlags(file, roleFlags);
-        });
+        changes.launcherHasRoleFlags =
+            std::ranges::any_of(files, [&roleFlags](const FileEdits &file) {
+                return writesRoleFlags(file, roleFlags);
+            });
     }
     return changesPerNode;
 }

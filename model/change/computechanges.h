@@ -70,7 +70,7 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const PackSource &pack);
 
 /// Returns, for each node, whether the Java options that select its roles are written into its
-/// start script. Reads no files, and sets only `nodeId` and `flagsInLauncher` in each result.
+/// start script. Reads no files, and sets only `nodeId` and `launcherHasRoleFlags` in each result.
 QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are

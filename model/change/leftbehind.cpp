@@ -16,7 +16,8 @@ QList<DatasourceInfo> changedDatasources(const Facts &templateVariables,
                                          const HomeNames &installedSettings, bool isPasswordChanged)
 {
     QList<DatasourceInfo> affectedDatasources;
-    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+    for (const auto &[databaseKey, datasource] :
+         installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         if (readJdbcUrl(datasource.url) &&
             templateVariables.satisfies(databaseKey + u".isPlanned"_s) &&
             (isPasswordChanged ||
@@ -33,7 +34,8 @@ QList<DatasourceInfo> staleDatasources(const Facts &templateVariables,
                                        const HomeNames &installedSettings, bool isPasswordChanged)
 {
     QMap<QString, DatasourceInfo> staleDatasourcesByName;
-    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+    for (const auto &[databaseKey, datasource] :
+         installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         if (!datasource.file.isEmpty() &&
             (isPasswordChanged ||
              datasource.url != templateVariables.texts.value(databaseKey + u".url"_s) ||
@@ -123,17 +125,18 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
             Text::tr(
                 "The user store in %1 is not changed; enter a new address or password there too")
                 .arg(pack.describe(path)));
-    for (const auto &[databaseKey, datasource] : installedSettings.sources.asKeyValueRange()) {
+    for (const auto &[databaseKey, datasource] :
+         installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         if (templateVariables.satisfies(databaseKey + u".keepsVariable"_s))
             notes.append(Text::tr("The password of %1 stays in %2; set a new one there")
                              .arg(datasource.name, datasource.variable));
     }
-    if (!installedSettings.hasMemberDiscovery || installedSettings.setsAddressAtStartup ||
+    if (!installedSettings.hasMemberDiscovery || installedSettings.hasPlaceholderMemberHost ||
         installedSettings.address == "127.0.0.1"_L1 || installedSettings.address.isEmpty() ||
         installedSettings.address == templateVariables.texts.value(u"node.ip"_s))
         return notes;
     QStringList paths;
-    for (const EditTemplate &editRule : profile.settings) {
+    for (const EditTemplate &editRule : profile.settingRules) {
         if (isFileWithNodeAddress(editRule.path))
             paths.append(editRule.path);
     }

@@ -38,7 +38,7 @@ struct NodeChanges {
     QList<FileChange> files;
     /// True if the Java system properties that select the node's roles are written into the start
     /// script. If false, they must be passed on the command line.
-    bool flagsInLauncher = false;
+    bool launcherHasRoleFlags = false;
     /// Translated remarks for the user, for example that an optional file is missing.
     QStringList notes;
     /// The files that already match the plan. Set only if the changes were computed from a snapshot

@@ -99,7 +99,7 @@ bool isCopiedFromTemplateNode(const ProductProfile &profile, const QString &path
         return path == folder || path.startsWith(folder + u'/');
     };
     return std::ranges::any_of(pathsCopiedFromTemplateNode(profile), isPathInFolder) &&
-           !profile.traits.nodeIdFiles.contains(path) &&
+           !profile.traits.indexNodeIdPaths.contains(path) &&
            !path.endsWith("/local-shard-allocation-config.conf"_L1) &&
            !path.contains("/patch0000/"_L1);
 }
@@ -239,8 +239,8 @@ QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile)
             userStoreFolder(profile),
             pathInAnalyticsServer(profile, u"bin/load-spark-env-vars.sh"_s),
             profile.driverFolder,
-            profile.bundleFolder,
-            QDir::cleanPath(profile.bundleFolder + u"/../patches"_s),
+            profile.osgiBundleFolder,
+            QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s),
             profile.launcher};
 }
 

@@ -212,7 +212,7 @@ private:
         m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
         add(u"bundles/"_s + host + u".service.sh"_s,
-            serviceScript(m_profile, node, changes.flagsInLauncher));
+            serviceScript(m_profile, node, changes.launcherHasRoleFlags));
         return {};
     }
 

@@ -113,7 +113,7 @@ QStringList portLines(const ProductProfile &profile, const ClusterPlan &plan, co
 {
     QStringList lines;
     for (const EffectivePort &port : portsToOpen(profile, plan, node))
-        lines.append(u"%1/tcp from %2: %3"_s.arg(QString::number(port.number), port.audience,
+        lines.append(u"%1/tcp from %2: %3"_s.arg(QString::number(port.number), port.peerKind,
                                                  port.description));
     return lines;
 }
@@ -226,7 +226,7 @@ QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &pl
                 (folder.isEmpty() ? QString() : folder + u'/') + u"wso2carbon.pid"_s);
     addTexts(yaml, "das_old_java",
              profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
-    addTexts(yaml, "das_id_files", profile.traits.nodeIdFiles);
+    addTexts(yaml, "das_id_files", profile.traits.indexNodeIdPaths);
     addNodes(yaml, plan);
     // Its log tells who joins.
     addTemplate(yaml, "das_witness", u"groups['das_first'][0]"_s);
@@ -274,7 +274,7 @@ QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &pla
     addVariable(yaml, "home", node.home);
     addVariable(yaml, "domain", plan.cluster.domain);
     yaml << YAML::EndMap;
-    addVariable(yaml, "das_start", startLine(profile, node, changes.flagsInLauncher));
+    addVariable(yaml, "das_start", startCommandLine(profile, node, changes.launcherHasRoleFlags));
     addVariable(yaml, "das_unit", serviceName(node));
     addTexts(yaml, "das_ports", portLines(profile, plan, node));
     yaml << YAML::EndMap;

@@ -37,7 +37,7 @@ AddressesOfPorts openersOf(const ProductProfile &profile, const ClusterPlan &pla
     AddressesOfPorts openers;
     for (const NodePlan &node : plan.nodes) {
         for (const EffectivePort &port : portsToOpen(profile, plan, node)) {
-            if (port.audience == u"cluster"_s)
+            if (port.peerKind == u"cluster"_s)
                 openers[port.id].append(node.ip);
         }
     }
@@ -62,9 +62,9 @@ QByteArray portsOfNode(const AddressesOfPorts &openers, const QList<EffectivePor
 {
     QByteArray lines;
     for (const EffectivePort &port : ports) {
-        const QStringList sources = port.audience == u"cluster"_s
+        const QStringList sources = port.peerKind == u"cluster"_s
                                         ? sourcesFor(node, openers[port.id])
-                                        : QStringList(port.audience);
+                                        : QStringList(port.peerKind);
         for (const QString &from : sources)
             lines += csvLine({from, node.ip, QString::number(port.number), port.description});
     }

@@ -77,7 +77,7 @@ QList<Connection> peersOf(const ClusterPlan &plan, const FreePorts &ports, const
 {
     QSet<QString> own;
     for (const EffectivePort &port : ports.portsOf(node)) {
-        if (port.audience == u"cluster"_s)
+        if (port.peerKind == u"cluster"_s)
             own.insert(port.id);
     }
     QList<Connection> found;

@@ -47,7 +47,8 @@ QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
 bool cutsNames(const ProductProfile &profile, const QString &script)
 {
     return script == "dbscripts/postgresql.sql"_L1 &&
-           QVersionNumber::fromString(profile.kernels.first()) < QVersionNumber(4, 4, 20);
+           QVersionNumber::fromString(profile.carbonKernelVersions.first()) <
+               QVersionNumber(4, 4, 20);
 }
 
 QString schemaOf(const ClusterPlan &plan, const Database &database)
@@ -112,7 +113,7 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile,
     switch (tables) {
     case TableCreationMethod::ServerScript:
         return isStrict && type.strictModeWorkaround != nullptr &&
-                       profile.traits.hasStrictMySqlScript
+                       profile.traits.hasMySqlStrictModeScript
                    ? QString(type.strictModeWorkaround->script)
                    : u"dbscripts/%1.sql"_s.arg(type.tableScriptBaseName);
     case TableCreationMethod::MetricsScript:
@@ -168,8 +169,8 @@ QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables
                        bool takesLongKeys)
 {
     const bool holdsNames = tables == TableCreationMethod::ServerScript;
-    return holdsNames && takesLongKeys && profile.traits.hasStrictMySqlScript ? u"utf8"_s
-                                                                              : u"latin1"_s;
+    return holdsNames && takesLongKeys && profile.traits.hasMySqlStrictModeScript ? u"utf8"_s
+                                                                                  : u"latin1"_s;
 }
 
 int databasesOfNode(const ClusterPlan &plan)

@@ -141,9 +141,9 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
         {u"das-setup/hosts"_s, m_hosts},
         {u"das-setup/check.sh"_s, checkScript(m_profile, m_plan, m_ports, m_services, node),
          kScriptMode},
-        {u"das-setup/start.sh"_s, startScript(m_profile, m_plan, node, changes.flagsInLauncher),
-         kScriptMode},
-        {u"das-setup/service.sh"_s, serviceScript(m_profile, node, changes.flagsInLauncher),
+        {u"das-setup/start.sh"_s,
+         startScript(m_profile, m_plan, node, changes.launcherHasRoleFlags), kScriptMode},
+        {u"das-setup/service.sh"_s, serviceScript(m_profile, node, changes.launcherHasRoleFlags),
          kScriptMode},
     };
     if (!topFolder)
@@ -171,7 +171,7 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
 {
     QList<EffectivePort> ports;
     for (EffectivePort port : effectivePorts(profile, plan, node)) {
-        if (port.audience == u"local"_s || port.audience == u"none"_s)
+        if (port.peerKind == u"local"_s || port.peerKind == u"none"_s)
             continue;
         ports.append(port);
         // The analyzer that leads runs an executor beside the driver, and any may lead: without the

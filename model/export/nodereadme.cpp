@@ -115,7 +115,7 @@ QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
         hints.append(u"- Copy the SVN client libraries: `svnkit-all-1.8.7.wso2v1.jar` to `%1`, "
                      "`trilead-ssh2-1.0.0-build215.jar` to `%2`. Or create the bundles again with "
-                     "`--fetch-jars`."_s.arg(profile.bundleFolder, profile.driverFolder));
+                     "`--fetch-jars`."_s.arg(profile.osgiBundleFolder, profile.driverFolder));
     if (hints.isEmpty())
         return {};
     return u"\n## Missing jars\n\n"_s + hints.join(u'\n') + u'\n';
@@ -171,8 +171,8 @@ QString startStep(const ProductProfile &profile, const ClusterPlan &plan, const 
            "The log is `%4`.\n"_s.arg(
                node.database.isEmpty() ? QString()
                                        : u"the database %1 and "_s.arg(markdownCode(node.database)),
-               shellHome(node), startLine(profile, node, changes.flagsInLauncher), logFile(profile),
-               bundle) +
+               shellHome(node), startCommandLine(profile, node, changes.launcherHasRoleFlags),
+               logFile(profile), bundle) +
            (vaultHint.isEmpty() ? QString() : u'\n' + vaultHint) +
            machineLearnerHint(profile, node);
 }
@@ -199,7 +199,7 @@ QString portsTable(const ProductProfile &profile, const ClusterPlan &plan, const
                     "| port | who connects | what |\n| --- | --- | --- |\n"_s.arg(node.portOffset);
     for (const EffectivePort &port : portsToOpen(profile, plan, node))
         table +=
-            u"| %1 | %2 | %3 |\n"_s.arg(QString::number(port.number), markdownText(port.audience),
+            u"| %1 | %2 | %3 |\n"_s.arg(QString::number(port.number), markdownText(port.peerKind),
                                         markdownText(port.description));
     return table;
 }

@@ -149,10 +149,10 @@ QStringList snapshotPaths(const ProductProfile &profile)
 {
     QStringList paths =
         QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
-        profile.traits.nodeIdFiles;
+        profile.traits.indexNodeIdPaths;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
     paths.append(userStoreFolder(profile) + u"/*.xml"_s);
-    for (const EditTemplate &place : profile.settings)
+    for (const EditTemplate &place : profile.settingRules)
         paths.append(place.path);
     return paths;
 }
@@ -165,7 +165,7 @@ QStringList keystorePaths(const ProductProfile &profile)
 /// Those whose names tell something.
 QStringList listedPaths(const ProductProfile &profile)
 {
-    return {profile.driverFolder + u"/*.jar"_s, profile.bundleFolder + u"/*.jar"_s,
+    return {profile.driverFolder + u"/*.jar"_s, profile.osgiBundleFolder + u"/*.jar"_s,
             profile.configuration + u"/etc/hazelcast.xml"_s,
             u"*/components/plugins/org.wso2.carbon.core_*"_s};
 }
@@ -221,15 +221,16 @@ QByteArray rollbackScript(const ProductProfile &profile, const NodePlan &node)
 }
 
 QByteArray startScript(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                       bool flagsInLauncher)
+                       bool launcherHasRoleFlags)
 {
-    const QString text =
-        scriptHead(node) + assignment("analytics_folder"_L1, profile.analyticsFolder()) +
-        assignment("log"_L1, logFile(profile)) +
-        assignment("members"_L1, membersBefore(plan, node).join(u'\n')) +
-        u"\nstart_server() {\n    %1\n}\n\n"_s.arg(startLine(profile, node, flagsInLauncher)) +
-        resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"server.sh"_s) + u'\n' +
-        resourceText(u"start.sh"_s);
+    const QString text = scriptHead(node) +
+                         assignment("analytics_folder"_L1, profile.analyticsFolder()) +
+                         assignment("log"_L1, logFile(profile)) +
+                         assignment("members"_L1, membersBefore(plan, node).join(u'\n')) +
+                         u"\nstart_server() {\n    %1\n}\n\n"_s.arg(
+                             startCommandLine(profile, node, launcherHasRoleFlags)) +
+                         resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"server.sh"_s) +
+                         u'\n' + resourceText(u"start.sh"_s);
     return text.toUtf8();
 }
 
@@ -241,9 +242,10 @@ QByteArray jobScript(const ProductProfile &profile, const NodePlan &node)
     return text.toUtf8();
 }
 
-QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher)
+QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node,
+                         bool launcherHasRoleFlags)
 {
-    const QStringList options = launcherOptions(profile, node, flagsInLauncher);
+    const QStringList options = launcherOptions(profile, node, launcherHasRoleFlags);
     const QString text =
         scriptHead(node) + packHead(profile) + assignment("service"_L1, serviceName(node)) +
         assignment("product"_L1, profile.title) + assignment("launcher"_L1, profile.launcher) +

@@ -28,13 +28,14 @@ QByteArray rollbackScript(const ProductProfile &profile, const NodePlan &node);
 
 /// das-setup/start.sh: starts the server as its roles ask.
 QByteArray startScript(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                       bool flagsInLauncher);
+                       bool launcherHasRoleFlags);
 
 /// das-setup/job.sh: what Ansible has done on the node, whatever becomes of the connection.
 QByteArray jobScript(const ProductProfile &profile, const NodePlan &node);
 
 /// das-setup/service.sh: makes the server a service of systemd, serviceName().
-QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher);
+QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node,
+                         bool launcherHasRoleFlags);
 
 /// das-setup/check.sh: says on the node itself whether it is ready for the first start.
 QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,

@@ -50,9 +50,9 @@ QString table(const QString &title, const QStringList &head, const QList<QString
 
 QString nodesHtml(const ProductProfile *profile, const ClusterPlan &plan)
 {
-    QList<QList<EffectivePort>> ports = portsOfNodes(plan, profile);
+    QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
     for (QList<EffectivePort> &own : ports)
-        own.removeIf([](const EffectivePort &port) { return port.audience == "local"_L1; });
+        own.removeIf([](const EffectivePort &port) { return port.peerKind == "local"_L1; });
     QList<QStringList> rows;
     for (const NodePlan &node : plan.nodes) {
         rows.append(

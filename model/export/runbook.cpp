@@ -115,12 +115,12 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
            "To find out what is missing, run `das-setup/check.sh` from each bundle on its "
            "node.\n\n"
            "Other servers:\n\n"_s.arg(
-               profile.traits.nodeIdFiles.isEmpty()
+               profile.traits.indexNodeIdPaths.isEmpty()
                    ? QString()
                    : u". The first start writes the node's id to `%1`. Never copy this "
                      "file to another node. If you install a node **again**, restore its "
                      "old file: otherwise its part of the index is lost"_s.arg(
-                         profile.traits.nodeIdFiles.join(u"` or `"_s)),
+                         profile.traits.indexNodeIdPaths.join(u"` or `"_s)),
                profile.driverFolder,
                readsSparkLocalIp(profile)
                    ? QString()
@@ -197,16 +197,16 @@ QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
         "**every** node. It creates the tables in all empty databases.\n\n"
         "Start the first node alone until the shared tables exist (%2). Then start the "
         "others. If a script fails, drop the database and create it again.\n"_s.arg(
-            profile.traits.hasStrictMySqlScript
+            profile.traits.hasMySqlStrictModeScript
                 ? u"and only there:"_s
                 : u"or on later servers without NO_ZERO_DATE in `sql_mode`:"_s,
-            profile.traits.waitsForTaskServers ? u"`SHOW TABLES` lists them"_s
-                                               : u"its log contains `WSO2 Carbon started in`"_s);
+            profile.traits.startupWaitsForPeers ? u"`SHOW TABLES` lists them"_s
+                                                : u"its log contains `WSO2 Carbon started in`"_s);
     if (profile.id == u"wso2das-3.0.1"_s)
         text += u"\n"
                 "Ignore `Error occurred while populating identity configuration properties` in "
                 "the log.\n"_s;
-    if (profile.traits.hasStrictMySqlScript)
+    if (profile.traits.hasMySqlStrictModeScript)
         text += u"\nOn MySQL 5.7 and later, `-Dsetup` fails with `Invalid default value`.\n"_s;
     return text;
 }
@@ -240,7 +240,7 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
         "Start each server as the owner of its installation folder. Root runs `service.sh`, so use "
         "a copy of it that the server's user cannot have changed.\n\n"
         "Start the nodes of one step together, in this order. Do not wait until the first "
-        "one has started%1.\n"_s.arg(profile.traits.waitsForTaskServers
+        "one has started%1.\n"_s.arg(profile.traits.startupWaitsForPeers
                                          ? u": it waits for the second one of its role"_s
                                          : QString());
     if (const std::optional<Role> role = plan.cluster.wellKnownMembers)

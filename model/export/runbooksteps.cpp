@@ -206,7 +206,8 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
     const auto startCommand = [&](const NodePlan &node) {
         const auto of = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
         const QString line = u"cd %1 && %2"_s.arg(
-            shellHome(node), startLine(profile, node, of != changes.end() && of->flagsInLauncher));
+            shellHome(node),
+            startCommandLine(profile, node, of != changes.end() && of->launcherHasRoleFlags));
         return line.size() <= kMaxCommandLength || node.home.isEmpty()
                    ? line
                    : u"sh %1/das-setup/start.sh"_s.arg(unpackedBundle(node));

@@ -161,7 +161,7 @@ void readClusterMembers(PackFiles &files, Home &home)
     home.names.address = files.value(u"clustering.host"_s).text;
     // Container images use 127.0.0.1 as a placeholder for the cluster address, and replace it with
     // the real address when the container starts (facts: clustering, members).
-    home.names.setsAddressAtStartup =
+    home.names.hasPlaceholderMemberHost =
         home.isClustered && home.hasCustomMemberDiscovery && home.names.address == "127.0.0.1"_L1;
 }
 
@@ -181,7 +181,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
                                        isModeEnabled};
         hasSeenHighAvailability |= isHighAvailabilityMode(name);
         if (isModeEnabled && !hasSeenHighAvailability && isUsableInXmlPath(name))
-            home.names.modesBeforeHighAvailability.append(name);
+            home.names.enabledModesAboveHa.append(name);
     }
     home.isHaWorker = isHighAvailabilityMode(home.eventProcessorMode.text) &&
                       files.value(u"ha.worker"_s).text != "false"_L1;
@@ -202,7 +202,7 @@ void collectDatasourceNames(Home &home)
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
             (source == localRegistryDatasource && databaseKey != kLocalRegistryJsonKey))
             return;
-        DatasourceInfo &info = home.names.sources[databaseKey] =
+        DatasourceInfo &info = home.names.datasourcesByDatabaseKey[databaseKey] =
             static_cast<const DatasourceInfo &>(*source);
         if (info.file == file)
             info.file.clear();
@@ -210,7 +210,7 @@ void collectDatasourceNames(Home &home)
     rememberDatasourceName(kLocalRegistryJsonKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
-    const QList<DatasourceInfo> datasourcesOfKnownDatabases = home.names.sources.values();
+    const QList<DatasourceInfo> datasourcesOfKnownDatabases = home.names.datasourcesByDatabaseKey.values();
     for (const DataSource &source : std::as_const(home.sources)) {
         if (std::ranges::count(datasourcesOfKnownDatabases, source.name, &DatasourceInfo::name) ==
             0)
@@ -233,14 +233,14 @@ void collectRegistryNames(Home &home)
         configMount.dataSource.text != governanceMount.dataSource.text;
     HomeNames &names = home.names;
     if (hasUsableDatasource(governanceMount))
-        names.registry = {governanceMount.remoteInstanceId.text, governanceMount.dbConfig.text,
-                          governanceMount.cacheIdMatchesDatasource};
+        names.sharedRegistry = {governanceMount.remoteInstanceId.text, governanceMount.dbConfig.text,
+                                governanceMount.cacheIdMatchesDatasource};
     if (hasUsableDatasource(configMount) && hasSeparateConfigDatabase)
         names.configRegistry = {configMount.remoteInstanceId.text, configMount.dbConfig.text,
                                 configMount.cacheIdMatchesDatasource};
     names.configMountInstanceId = hasUsableDatasource(configMount) && !hasSeparateConfigDatabase
                                       ? configMount.remoteInstanceId.text
-                                      : names.registry.id;
+                                      : names.sharedRegistry.id;
 }
 
 /// Stores the names of the HBase and HDFS datasources in `home.names`. Also lists the record stores
@@ -261,7 +261,7 @@ void collectRecordStoreNames(Home &home)
             home.names.hdfsDatasourceName = source->name;
         else if (eventStoreDatasource == nullptr || source->url.isEmpty() ||
                  source->url != eventStoreDatasource->url)
-            home.names.recordStoresToPreserve.insert(store);
+            home.names.separatelyConfiguredRecordStores.insert(store);
     }
 }
 
@@ -313,14 +313,14 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     if (const ConfigValue count = files.value(u"tasks.serverCount"_s); count.exists)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
-        home.names.sparkMaster = u"local"_s;
+        home.names.embeddedSparkMasterValue = u"local"_s;
     const QString offset = files.value(u"launcher.offset"_s).text;
     home.names.hasPortOffsetOption = offset == QString::number(offset.toInt());
     home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
     const PackDocument &cipherTextFile =
         files.document(cipherTextPath, DocumentKind::CipherText, true);
-    home.names.isVaultEncrypted = isEncrypted(cipherTextFile.source);
+    home.names.hasCipherToolRun = isEncrypted(cipherTextFile.source);
     return home;
 }
 

@@ -159,7 +159,7 @@ void reportPlannedChanges(ImportState &state)
     for (const HomeReading &home : std::as_const(state.homes)) {
         const Facts templateVariables = NodeFactsBuilder(state.profile, state.plan, {}, home.names)
                                             .forNode(state.plan.nodes[home.nodeIndex]);
-        for (const EditTemplate &editRule : state.profile.settings) {
+        for (const EditTemplate &editRule : state.profile.settingRules) {
             const QString &id = editRule.op.id;
             const ConfigValue value = home.settingValue(id);
             const bool isUnusedClusterSetting = !home.isClustered &&

@@ -163,7 +163,8 @@ void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatab
 {
     const QString planKeyPrefix = u"databases/%1/"_s.arg(importedDatabase.key);
     const bool isLocalRegistry = importedDatabase.key == kLocalRegistryJsonKey;
-    const QString source = state.homes.first().names.sources.value(importedDatabase.key).name;
+    const QString source =
+        state.homes.first().names.datasourcesByDatabaseKey.value(importedDatabase.key).name;
     bool allNodesUseSameServer = !importedDatabase.nodeValues.isEmpty();
     for (const DatasourceField &field : kDatasourceFields) {
         const NodeValues nodeValues = importedDatabase.nodeValues.value(field.key);

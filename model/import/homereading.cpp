@@ -71,7 +71,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
     const Facts templateVariables = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});
-    for (const EditTemplate &editRule : profile.settings) {
+    for (const EditTemplate &editRule : profile.settingRules) {
         if (editRule.op.secret || editRule.op.location.contains("${item."_L1))
             continue;
         home.values.insert(editRule.op.id, files.value(editRule, templateVariables));

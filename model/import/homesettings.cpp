@@ -154,7 +154,7 @@ void importSvnCommitterNode(ImportState &state)
 void importSettings(ImportState &state)
 {
     const Facts productConditionFlags = conditionFlagsFor(state.profile, {}, {});
-    for (const EditTemplate &editRule : state.profile.settings) {
+    for (const EditTemplate &editRule : state.profile.settingRules) {
         if (productConditionFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
             importSettingForRule(state, editRule);
@@ -170,7 +170,7 @@ void importSettings(ImportState &state)
             node.heapSize.clear();
         // Some container images set the cluster address only at startup. In that case, take the
         // node's IP address from its high-availability settings.
-        if (home.names.setsAddressAtStartup && home.isHaWorker)
+        if (home.names.hasPlaceholderMemberHost && home.isHaWorker)
             node.ip = home.settingValue(u"ha.eventSync"_s).text;
     }
 }

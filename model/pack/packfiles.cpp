@@ -97,7 +97,7 @@ ConfigValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
                             : findPropertyValue(file, location);
     if (!value.exists)
         value.text = setting.op.defaultValue.value_or(QString());
-    if (setting.isTrimmed)
+    if (setting.ignoresSurroundingWhitespace)
         value.text = value.text.trimmed();
     return value;
 }
@@ -105,8 +105,9 @@ ConfigValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
 ConfigValue PackFiles::value(const QString &id)
 {
     const auto matchingSetting = std::ranges::find_if(
-        m_profile.settings, [&id](const EditTemplate &setting) { return setting.op.id == id; });
-    return matchingSetting == m_profile.settings.end() ? ConfigValue() : value(*matchingSetting);
+        m_profile.settingRules, [&id](const EditTemplate &setting) { return setting.op.id == id; });
+    return matchingSetting == m_profile.settingRules.end() ? ConfigValue()
+                                                           : value(*matchingSetting);
 }
 
 PackElement PackFiles::xml(const QString &file)
@@ -143,12 +144,12 @@ QStringList PackFiles::editedFiles()
     node.portOffset = m_profile.traits.portOffset;
     const Facts facts = factsFor(m_profile, {}, node);
     QStringList paths;
-    for (const EditTemplate &setting : m_profile.settings) {
-        if (!setting.originalValuePattern || paths.contains(setting.path))
+    for (const EditTemplate &setting : m_profile.settingRules) {
+        if (!setting.shippedValuePattern || paths.contains(setting.path))
             continue;
         const ConfigValue actualValue = value(setting, facts);
         const QString text = actualValue.text.trimmed();
-        const QString originalValue = fillPlaceholders(*setting.originalValuePattern, facts);
+        const QString originalValue = fillPlaceholders(*setting.shippedValuePattern, facts);
         const bool isOriginalValue = originalValue.endsWith(u'*')
                                          ? text.startsWith(originalValue.chopped(1))
                                          : text == originalValue;

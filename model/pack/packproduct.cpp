@@ -114,7 +114,8 @@ QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QSt
         if (carbonXml && *carbonXml &&
             (versionLine.startsWith(name) ||
              (*carbonXml)->bytes.contains("<Name>" + name.toUtf8())) &&
-            (carbonKernelVersion.isEmpty() || profile.kernels.contains(carbonKernelVersion)))
+            (carbonKernelVersion.isEmpty() ||
+             profile.carbonKernelVersions.contains(carbonKernelVersion)))
             profiles.append(&profile);
     }
     return profiles;

@@ -40,7 +40,7 @@ QString pathInServerFolder(const ProductProfile &profile, const QString &name)
 QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
 {
     QStringList missingPaths;
-    for (const FileTemplate &file : profile.files) {
+    for (const FileEditRules &file : profile.files) {
         if (!file.optional && !missingPaths.contains(file.path) && !containsFile(pack, file.path))
             missingPaths.append(file.path);
     }
@@ -57,7 +57,7 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
     // user added, such as a backup copy.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
         return std::ranges::count(profile.files, profile.configuration + u'/' + name,
-                                  &FileTemplate::path) > 0;
+                                  &FileEditRules::path) > 0;
     });
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
     QSet<QString> seenDatasourceNames;
@@ -93,7 +93,7 @@ QStringList findDatabasesWithoutInsertQuery(PackFiles &files)
 
 std::optional<NodeIdFile> readNodeIdFile(const PackSource &pack, const ProductProfile &profile)
 {
-    for (const QString &path : profile.traits.nodeIdFiles) {
+    for (const QString &path : profile.traits.indexNodeIdPaths) {
         if (const auto id = readPackFile(pack, path))
             return NodeIdFile{path, *id};
     }
@@ -177,7 +177,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     static const QRegularExpression svnKitJarPattern(
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);
-    if (!pack.fileNames(profile.bundleFolder).filter(svnKitJarPattern).isEmpty())
+    if (!pack.fileNames(profile.osgiBundleFolder).filter(svnKitJarPattern).isEmpty())
         survey.installedJarNames.append(kSvnKit.name);
     return survey;
 }

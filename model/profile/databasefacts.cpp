@@ -12,20 +12,20 @@ constexpr auto kDb2Scheme = "jdbc:db2:"_L1;
 constexpr auto kDb2ValidationQuery = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
 
 /// A database together with the JDBC URL and user that one node uses to connect to it.
-struct NodeDatabase {
+struct NodeDatabaseAccess {
     QString key; ///< Identifies what the database is used for, such as "users" or "local".
     Database database;
     QString url;
     QString user;
-    bool isPlanned = false;
+    bool isConfiguredByPlan = false;
     TableCreationMethod tables = TableCreationMethod::ServerScript;
     bool hasNodeSpecificUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
-QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &node)
+QList<NodeDatabaseAccess> databasesOfNode(const ClusterPlan &plan, const NodePlan &node)
 {
     const Database localRegistry = localRegistryDatabase(plan, node);
-    QList<NodeDatabase> databases{
+    QList<NodeDatabaseAccess> databases{
         {kLocalRegistryJsonKey, localRegistry, jdbcUrl(plan, localRegistry),
          databaseUserOf(plan, localRegistry),
          !localRegistry.isEmbedded &&
@@ -40,10 +40,10 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
     return databases;
 }
 
-/// Returns the name of the boolean template variable, such as "vault.coversStores", that decides
-/// whether a database's password is encrypted in Secure Vault. The variable depends on the kind of
-/// database, because Spark usually cannot decrypt the passwords of the databases that it uses.
-QString vaultFlagName(TableCreationMethod tables)
+/// Returns the name of the flag, such as "vault.coversStores", that is true if a database's
+/// password belongs in Secure Vault. The databases that Spark uses have separate flags, because
+/// Spark usually cannot read the vault. `tables` identifies those databases.
+QString passwordInVaultFlagName(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
@@ -51,37 +51,39 @@ QString vaultFlagName(TableCreationMethod tables)
                                                                 : u"vault.isOn"_s;
 }
 
-/// Returns the JDBC URL to write to the datasource. An equivalent existing URL is kept, unless it
-/// contains a password that is being replaced. A new URL inherits any keystore passwords from the
-/// existing URL, because the JDBC driver needs them.
-QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &datasource,
+/// Returns the JDBC URL to write to the datasource. The existing URL is kept if isSameUrl() matches
+/// it to the planned URL, unless it contains a password that is being replaced. A new URL inherits
+/// any keystore passwords from the existing URL, because the JDBC driver needs them.
+QString urlToWrite(const NodeDatabaseAccess &nodeDatabase, const DatasourceInfo &datasource,
                    bool hasPassword = true)
 {
-    const bool keepsCurrentUrl =
+    const bool keepsDatasourceUrl =
         isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url) &&
         !(hasPassword && readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword);
-    return keepsCurrentUrl ? datasource.url
-                           : withKeystorePasswords(nodeDatabase.url, datasource.url);
+    return keepsDatasourceUrl ? datasource.url
+                              : withKeystorePasswords(nodeDatabase.url, datasource.url);
 }
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
-/// An empty string clears the old password. This happens if the user of the plan's main database
-/// connection replaces another user and no new password was supplied.
-std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const ClusterPlan &plan,
-                                       const Secrets &secrets, const DatasourceInfo &datasource)
+///
+/// Returns an empty string if the datasource switches to the plan's main database user and no
+/// password was supplied. This clears the previous user's password.
+std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
+                                       const ClusterPlan &plan, const Secrets &secrets,
+                                       const DatasourceInfo &datasource)
 {
     const QString datasourcePasswordName = databasePasswordName(nodeDatabase.key);
     if (secrets.contains(datasourcePasswordName))
         return secrets.value(datasourcePasswordName);
     const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
-    // Keep the existing password if the datasource keeps a database user of its own, because the
-    // password in the plan belongs to a different user.
+    // Keep the existing password if the datasource's user stays the same and differs from the user
+    // of `connection`. The connection's password would be wrong for that user.
     const bool isUserChanged =
         effectiveUser(datasource.url, datasource.user) != nodeDatabase.user &&
         (nodeDatabase.hasNodeSpecificUrl || nodeDatabase.database.url.isEmpty());
-    const bool isNodeUrlUnchanged =
+    const bool keepsNodeSpecificUrl =
         nodeDatabase.hasNodeSpecificUrl && urlToWrite(nodeDatabase, datasource) == datasource.url;
-    if (!isUserChanged && (isNodeUrlUnchanged || nodeDatabase.user != connection.user))
+    if (!isUserChanged && (keepsNodeSpecificUrl || nodeDatabase.user != connection.user))
         return std::nullopt;
     const std::optional<QString> password = findConnectionPassword(plan, secrets, connection);
     return password || !isUserChanged || &connection != &plan.connection() ? password : QString();
@@ -90,11 +92,11 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
 /// Adds the template variables for a datasource's password. A password is moved into Secure Vault
 /// only if the vault is not yet encrypted, because a plain-text entry in an encrypted vault
 /// prevents the server from starting (facts: vault, ciphertool.sh).
-void addPasswordVariables(Facts &facts, const NodeDatabase &nodeDatabase,
+void addPasswordVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase,
                           const DatasourceInfo &datasource, std::optional<QString> password)
 {
     facts.flags[nodeDatabase.key + u".keepsVariable"_s] =
-        nodeDatabase.isPlanned && password && !datasource.variable.isEmpty();
+        nodeDatabase.isConfiguredByPlan && password && !datasource.variable.isEmpty();
     // Do not overwrite a password that is a ${name} placeholder, because the server fills it in at
     // startup (facts: files, values).
     if (!datasource.variable.isEmpty())
@@ -102,7 +104,7 @@ void addPasswordVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     const bool hasVaultAlias = !datasource.alias.isEmpty();
     const bool needsNewVaultAlias =
         !hasVaultAlias && datasource.variable.isEmpty() &&
-        facts.satisfies(vaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
+        facts.satisfies(passwordInVaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
     const bool isPasswordInVault =
         needsNewVaultAlias || (hasVaultAlias && facts.satisfies(u"vault.isOn"_s));
     facts.texts[nodeDatabase.key + u".alias"_s] =
@@ -116,15 +118,15 @@ void addPasswordVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     facts.flags[nodeDatabase.key + u".isInVault"_s] = isPasswordInVault;
 }
 
-void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
+void addDatasourceVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase,
                             const DatasourceInfo &datasource, const DatabaseConnection &connection)
 {
     const QString variablePrefix = nodeDatabase.key + u'.';
     const QString url =
         urlToWrite(nodeDatabase, datasource, facts.satisfies(variablePrefix + u"hasPassword"_s));
-    // Keep the <username> element if the datasource already signs in as the planned user. The
-    // element itself may name another user, because a user name in the JDBC URL overrides it.
-    const bool keepsCurrentUser =
+    // Leave <username> unchanged if the datasource already signs in as the planned user. That user
+    // may come from the JDBC URL, which takes precedence over <username>.
+    const bool keepsUsernameElement =
         !datasource.user.isEmpty() && url == datasource.url &&
         effectiveUser(datasource.url, datasource.user) == nodeDatabase.user;
     const DatabaseType *currentDatabaseType = databaseTypeOfUrl(datasource.url);
@@ -136,27 +138,28 @@ void addDatasourceVariables(Facts &facts, const NodeDatabase &nodeDatabase,
     facts.texts[variablePrefix + u"jndiName"_s] = datasource.jndiName;
     facts.texts[variablePrefix + u"url"_s] = url;
     facts.texts[variablePrefix + u"user"_s] =
-        keepsCurrentUser ? datasource.user : nodeDatabase.user;
+        keepsUsernameElement ? datasource.user : nodeDatabase.user;
     facts.texts[variablePrefix + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
     facts.texts[variablePrefix + u"validationQuery"_s] =
         isDb2 ? kDb2ValidationQuery : type.validationQuery;
     facts.flags[variablePrefix + u"isPlanned"_s] =
-        nodeDatabase.isPlanned && datasource.file.isEmpty();
+        nodeDatabase.isConfiguredByPlan && datasource.file.isEmpty();
     // Replace the connection pool's validation query only if the database type changes. The query
     // in the original files already works with MySQL.
     facts.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
     // Apply the SQL workarounds for SQL Server and PostgreSQL only when a datasource switches to
-    // that database type. A database that is already in use has its tables, and may be too old to
-    // support the workarounds.
-    const bool isDatabaseTypeChanged = nodeDatabase.isPlanned && currentDatabaseType != &type;
-    const bool isRecordStore = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;
+    // that database type. In a database that is already in use, the tables already exist, and the
+    // database server may be too old for the workarounds.
+    const bool isDatabaseTypeChanged =
+        nodeDatabase.isConfiguredByPlan && currentDatabaseType != &type;
+    const bool holdsAnalyticsRecords = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;
     facts.flags[u"spark.comesToSqlServer"_s] |=
         isDatabaseTypeChanged && type.name == "sqlserver"_L1 &&
-        (isRecordStore || nodeDatabase.tables == TableCreationMethod::ScheduledSparkScripts);
+        (holdsAnalyticsRecords || nodeDatabase.tables == TableCreationMethod::ScheduledSparkScripts);
     facts.flags[u"spark.comesToPostgreSql"_s] |=
-        isDatabaseTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
+        isDatabaseTypeChanged && type.name == "postgresql"_L1 && holdsAnalyticsRecords;
 }
 
 /// Adds the template variables for a <remoteInstance> element of registry.xml. Its cacheId is built
@@ -165,10 +168,10 @@ void addRegistryInstanceVariables(Facts &facts, const QString &key,
                                   const RegistryInstanceInfo &instance)
 {
     facts.texts[key + u".instance"_s] = instance.id;
-    facts.texts[key + u".configuration"_s] = instance.configuration;
+    facts.texts[key + u".configuration"_s] = instance.dbConfigName;
     facts.texts[key + u".cacheId"_s] =
         facts.texts.value(key + u".user"_s) + u'@' + facts.texts.value(key + u".url"_s);
-    facts.flags[key + u".hasCacheId"_s] = instance.hasCacheId;
+    facts.flags[key + u".hasCacheId"_s] = instance.hasStandardCacheId;
 }
 
 } // namespace
@@ -179,30 +182,34 @@ HomeNames defaultHomeNames(const ProductProfile &profile)
         return DatasourceInfo{name, u"jdbc/"_s + name};
     };
     HomeNames names;
-    names.sources.insert(kLocalRegistryJsonKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
+    names.datasourcesByDatabaseKey.insert(kLocalRegistryJsonKey,
+                                          {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        names.sources.insert(sharedDatabase.key,
-                             {sharedDatabase.datasourceName, sharedDatabase.jndiName});
-    names.sources.insert(u"users"_s, makeDatasourceInfo(profile.traits.userDataSource));
-    names.sources.insert(u"registry"_s, makeDatasourceInfo(profile.traits.registryDataSource));
-    names.registry = {u"gov"_s, u"govregistry"_s};
+        names.datasourcesByDatabaseKey.insert(
+            sharedDatabase.key, {sharedDatabase.datasourceName, sharedDatabase.jndiName});
+    names.datasourcesByDatabaseKey.insert(
+        u"users"_s, makeDatasourceInfo(profile.traits.userStoreDatasourceName));
+    names.datasourcesByDatabaseKey.insert(
+        u"registry"_s, makeDatasourceInfo(profile.traits.registryDatasourceName));
+    names.sharedRegistry = {u"gov"_s, u"govregistry"_s};
     names.configRegistry = {u"config"_s, u"configregistry"_s};
-    names.configMountInstanceId = names.registry.id;
-    names.sparkMaster = profile.traits.sparkMaster;
+    names.configMountInstanceId = names.sharedRegistry.id;
+    names.embeddedSparkMasterValue = profile.traits.embeddedSparkMasterValue;
     return names;
 }
 
 void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                           const Secrets &secrets, const HomeNames &installedSettings)
 {
-    for (const NodeDatabase &nodeDatabase : databasesOfNode(plan, node)) {
-        const DatasourceInfo datasource = installedSettings.sources.value(nodeDatabase.key);
+    for (const NodeDatabaseAccess &nodeDatabase : databasesOfNode(plan, node)) {
+        const DatasourceInfo datasource =
+            installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
         addPasswordVariables(facts, nodeDatabase, datasource,
                              passwordToWrite(nodeDatabase, plan, secrets, datasource));
         addDatasourceVariables(facts, nodeDatabase, datasource,
                                plan.connectionOf(nodeDatabase.database));
     }
-    addRegistryInstanceVariables(facts, u"registry"_s, installedSettings.registry);
+    addRegistryInstanceVariables(facts, u"registry"_s, installedSettings.sharedRegistry);
     addRegistryInstanceVariables(facts, u"configRegistry"_s, installedSettings.configRegistry);
     const QString &path = plan.registry.configPath;
     facts.texts[u"configMount.instance"_s] = facts.satisfies(u"configRegistry.isPlanned"_s)
@@ -217,13 +224,13 @@ void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan 
 
 QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    NodePlan analyzer;
-    analyzer.roles = Role::Analyzer;
-    const Facts facts = conditionFlagsFor(profile, plan, analyzer);
+    NodePlan exampleAnalyzerNode;
+    exampleAnalyzerNode.roles = Role::Analyzer;
+    const Facts facts = conditionFlagsFor(profile, plan, exampleAnalyzerNode);
     QStringList files;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (sharedDatabase.isNeededBy(plan) &&
-            !facts.satisfies(vaultFlagName(sharedDatabase.tables)) &&
+            !facts.satisfies(passwordInVaultFlagName(sharedDatabase.tables)) &&
             !files.contains(sharedDatabase.datasourceFile))
             files.append(sharedDatabase.datasourceFile);
     }

@@ -63,20 +63,21 @@ QString fillPlaceholders(const QString &text, const Facts &facts)
     return substitutePlaceholders(splitAtPlaceholders(text), facts, {}, false);
 }
 
-QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts)
+QList<EditOp> expandEdits(const FileEditRules &file, const Facts &facts)
 {
     QList<EditOp> ops;
     for (const EditTemplate &editRule : file.edits) {
         if (!facts.satisfies(editRule.condition))
             continue;
         const QList<TextMap> variablesPerIteration =
-            facts.lists.value(editRule.forEach, {TextMap()});
+            facts.lists.value(editRule.loopListName, {TextMap()});
         if (editRule.op.verb == EditVerb::SetChildren) {
             EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, facts, {}));
             op.value.clear();
-            const QStringList valueSegments = splitAtPlaceholders(editRule.op.value);
+            const QStringList valueSplitAtPlaceholders = splitAtPlaceholders(editRule.op.value);
             for (const TextMap &loopVariables : variablesPerIteration)
-                op.items.append(substitutePlaceholders(valueSegments, facts, loopVariables, true));
+                op.items.append(
+                    substitutePlaceholders(valueSplitAtPlaceholders, facts, loopVariables, true));
         } else {
             for (const TextMap &loopVariables : variablesPerIteration)
                 ops.append(fillEditPlaceholders(editRule.op, facts, loopVariables));

@@ -15,42 +15,44 @@ namespace {
 /// for before it schedules tasks (facts: clustering, task servers).
 ///
 /// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. It is
-/// also 1 if exactly one node has both roles, because that node starts before the other analyzers.
+/// also 1 if exactly one node is both a receiver and an analyzer. That node starts with the
+/// receivers, so it cannot wait for a second analyzer.
 int taskServerCount(const ClusterPlan &plan)
 {
     const auto countNodesWith = [&plan](Roles roles) {
         return std::ranges::count_if(
             plan.nodes, [roles](const NodePlan &node) { return node.roles.testFlags(roles); });
     };
-    const bool canWaitForTwoServers = countNodesWith(Role::Receiver) >= 2 &&
+    const bool canWaitForSecondNode = countNodesWith(Role::Receiver) >= 2 &&
                                       countNodesWith(Role::Analyzer) >= 2 &&
                                       countNodesWith(Role::Receiver | Role::Analyzer) != 1;
-    return canWaitForTwoServers ? 2 : 1;
+    return canWaitForSecondNode ? 2 : 1;
 }
 
 /// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
 /// through a well-known member (facts: clustering, members).
 bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
 {
-    const std::optional<Role> wellKnownRole = plan.cluster.wellKnownMembers;
-    return !wellKnownRole || node.roles.testFlag(*wellKnownRole);
+    const std::optional<Role> roleOfWellKnownMembers = plan.cluster.wellKnownMembers;
+    return !roleOfWellKnownMembers || node.roles.testFlag(*roleOfWellKnownMembers);
 }
 
-/// Returns true if the cluster members that `currentNode` already lists need no update. The list
-/// must not be empty, must contain all other well-known members, and must contain only plan nodes.
-bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &currentNode,
-                          QHash<QString, qint64> listedMembers)
+/// Returns true if the member list in the axis2.xml of `listOwner` needs no update. The list must
+/// not be empty, must name every other well-known member, and must name no node outside the plan.
+bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &listOwner,
+                          QHash<QString, qint64> lineByListedEndpoint)
 {
-    const auto isListedOrNotRequired = [&](const NodePlan &node) {
-        return listedMembers.remove(node.endpoint()) || !isWellKnownMember(plan, node) ||
-               node.id == currentNode.id;
+    const auto isListedOrOptionalMember = [&](const NodePlan &node) {
+        return lineByListedEndpoint.remove(node.endpoint()) || !isWellKnownMember(plan, node) ||
+               node.id == listOwner.id;
     };
-    return !listedMembers.isEmpty() && std::ranges::all_of(plan.nodes, isListedOrNotRequired) &&
-           listedMembers.isEmpty();
+    return !lineByListedEndpoint.isEmpty() &&
+           std::ranges::all_of(plan.nodes, isListedOrOptionalMember) &&
+           lineByListedEndpoint.isEmpty();
 }
 
-/// Adds a template variable, such as "spark.masterCount", for each setting in `planSection`. Each
-/// variable can also be tested as a condition, and is false if its value is empty, 0 or false.
+/// Adds a template variable, such as "spark.masterCount", for each setting in `planSection`. Also
+/// adds a flag with the same name, which is true unless the value is empty, 0 or false.
 void addPlanSettingVariables(Facts &facts, QLatin1StringView prefix, const auto &planSection)
 {
     for (const Setting &setting : settingsOf(planSection)) {
@@ -74,27 +76,27 @@ void addInstallationVariables(Facts &facts, const HomeNames &installedSettings,
     facts.flags.insert({
         {u"tasks.isTooHigh"_s, installedSettings.taskServerCount < 0 ||
                                    installedSettings.taskServerCount > plannedTaskServerCount},
-        {u"node.hasAddressOfStart"_s, installedSettings.setsAddressAtStartup},
+        {u"node.hasAddressOfStart"_s, installedSettings.hasPlaceholderMemberHost},
         {u"node.isPresenter"_s, installedSettings.isPresenter},
         {u"node.usesStorm"_s, installedSettings.usesStorm},
         {u"node.hasOffsetOption"_s, installedSettings.hasPortOffsetOption},
         {u"node.isInHa"_s, installedSettings.isHighAvailabilityWorker},
-        {u"vault.isEncrypted"_s, installedSettings.isVaultEncrypted},
+        {u"vault.isEncrypted"_s, installedSettings.hasCipherToolRun},
         {u"eventsWo.isOpen"_s,
-         !installedSettings.recordStoresToPreserve.contains(u"EVENT_STORE_WO"_s)},
+         !installedSettings.separatelyConfiguredRecordStores.contains(u"EVENT_STORE_WO"_s)},
         {u"indexStaging.isOpen"_s,
-         !installedSettings.recordStoresToPreserve.contains(u"INDEX_STAGING_STORE"_s)},
+         !installedSettings.separatelyConfiguredRecordStores.contains(u"INDEX_STAGING_STORE"_s)},
         {u"fileSystem.isOpen"_s,
-         !installedSettings.recordStoresToPreserve.contains(u"analytics-file-system"_s)},
+         !installedSettings.separatelyConfiguredRecordStores.contains(u"analytics-file-system"_s)},
     });
-    QList<TextMap> &eventProcessorModes = facts.lists[u"eventProcessor.modesBeforeHa"_s];
-    for (const QString &mode : installedSettings.modesBeforeHighAvailability)
-        eventProcessorModes.append({{u"item.name"_s, mode}});
+    QList<TextMap> &modesToDisable = facts.lists[u"eventProcessor.modesBeforeHa"_s];
+    for (const QString &mode : installedSettings.enabledModesAboveHa)
+        modesToDisable.append({{u"item.name"_s, mode}});
 }
 
 /// Returns the template variables that describe a file to copy to the nodes: its path, its name and
 /// the key of the plan setting that lists it, such as "deploymentSync/clientJars".
-TextMap templateVariablesForFile(const QString &path, const QString &planKey)
+TextMap loopVariablesForFile(const QString &path, const QString &planKey)
 {
     return {{u"item.path"_s, path},
             {u"item.fileName"_s, QFileInfo(path).fileName()},
@@ -106,19 +108,19 @@ TextMap templateVariablesForFile(const QString &path, const QString &planKey)
 /// (facts: subversion, client libraries).
 void addJarListVariables(Facts &facts, const ClusterPlan &plan)
 {
-    QList<TextMap> &drivers = facts.lists[u"database.driverJars"_s];
+    QList<TextMap> &driverJarItems = facts.lists[u"database.driverJars"_s];
     for (const DatabaseConnection &connection : plan.connections) {
         const TextMap jar =
-            templateVariablesForFile(connection.driverJar, connectionPlanKey("driverJar"_L1));
-        if (!connection.driverJar.isEmpty() && !drivers.contains(jar))
-            drivers.append(jar);
+            loopVariablesForFile(connection.driverJar, connectionPlanKey("driverJar"_L1));
+        if (!connection.driverJar.isEmpty() && !driverJarItems.contains(jar))
+            driverJarItems.append(jar);
     }
     facts.lists[u"svn.bundles"_s] = facts.lists[u"svn.libraries"_s] = {};
     const DeploymentSyncPlan &deploymentSync = plan.deploymentSync;
     for (const QString &path :
          deploymentSync.kind == SyncKind::Svn ? deploymentSync.clientJars : QStringList())
         facts.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
-            templateVariablesForFile(path, u"deploymentSync/clientJars"_s));
+            loopVariablesForFile(path, u"deploymentSync/clientJars"_s));
 }
 
 void addDeploymentSyncVariables(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
@@ -126,7 +128,7 @@ void addDeploymentSyncVariables(Facts &facts, const ClusterPlan &plan, const Sec
 {
     const bool isSvnPasswordInVault =
         plan.cluster.secureVault &&
-        (!installedSettings.isVaultEncrypted || installedSettings.hasSvnVaultAlias);
+        (!installedSettings.hasCipherToolRun || installedSettings.hasSvnVaultAlias);
     facts.texts[u"sync.enabled"_s] = valueToText(plan.deploymentSync.kind == SyncKind::Svn);
     facts.texts[u"svn.password"_s] =
         isSvnPasswordInVault ? kVaultPasswordPlaceholder : secrets.value(kSvnPasswordName);
@@ -151,23 +153,24 @@ Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
     const ProductTraits &traits = profile.traits;
     // Only analyzers read spark-defaults.conf (facts: spark, settings).
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
-    // In most versions, Spark cannot decrypt passwords from Secure Vault. Nodes that run Spark must
-    // therefore keep the passwords of the analytics databases in plain text (facts: vault, spark).
+    // Unless the product's Spark can read Secure Vault, nodes that run Spark must keep the
+    // passwords of the analytics databases in plain text (facts: vault, spark).
     const bool hasVault = plan.cluster.secureVault;
-    const bool encryptsAnalyticsPasswords = hasVault && (traits.executorsReadVault || !runsSpark);
+    const bool vaultHoldsAnalyticsPasswords =
+        hasVault && (traits.sparkExecutorsCanReadVault || !runsSpark);
     return {.flags = {
                 {u"product.hasFileSystem"_s, traits.hasAnalyticsFileSystem},
                 {u"product.hasWriteOptimizedStore"_s, traits.hasWriteOptimizedStore},
                 {u"product.hasSingleMode"_s, !traits.singleNodeModeName.isEmpty()},
                 {u"product.hasHaPersistence"_s, traits.supportsHaPersistence},
-                {u"product.haPortsFollowOffset"_s, traits.haPortsFollowOffset},
+                {u"product.haPortsFollowOffset"_s, traits.portOffsetShiftsHaPorts},
                 {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
                 {u"node.runsSpark"_s, runsSpark},
                 {u"node.isHaWorker"_s, isHaWorker(plan, node)},
-                // A dashboard-only node needs -D flags if its start script lacks the option
-                // -dashboardNode (facts: launcher, role options).
+                // If the start script lacks the option -dashboardNode, a dashboard-only node needs
+                // -D flags that disable the other roles (facts: launcher, role options).
                 {u"node.needsLauncherFlags"_s,
-                 node.roles == Roles(Role::Dashboard) && !traits.hasDashboardOption},
+                 node.roles == Roles(Role::Dashboard) && !traits.hasDashboardNodeOption},
                 {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
                 {u"eventStore.isDatabase"_s, plan.eventStore.kind == EventStoreKind::Database},
                 {u"cluster.isStandalone"_s, isStandalone(plan)},
@@ -175,9 +178,9 @@ Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
                 {u"cluster.isWka"_s, plan.cluster.membership == Membership::WellKnownAddresses},
                 {u"sync.isSvn"_s, plan.deploymentSync.kind == SyncKind::Svn},
                 {u"vault.isOn"_s, hasVault},
-                {u"vault.coversStores"_s, encryptsAnalyticsPasswords},
+                {u"vault.coversStores"_s, vaultHoldsAnalyticsPasswords},
                 {u"vault.coversStatistics"_s,
-                 encryptsAnalyticsPasswords || (hasVault && traits.canEncryptStatisticsPassword)},
+                 vaultHoldsAnalyticsPasswords || (hasVault && traits.canEncryptStatisticsPassword)},
             }};
 }
 
@@ -188,21 +191,23 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
       m_secrets(secrets),
       m_installedSettings(installedSettings)
 {
-    addPlanSettingVariables(m_clusterWideVariables, "eventStore"_L1, plan.eventStore);
-    addPlanSettingVariables(m_clusterWideVariables, "deploymentSync"_L1, plan.deploymentSync);
-    addPlanSettingVariables(m_clusterWideVariables, "cluster"_L1, plan.cluster);
-    addPlanSettingVariables(m_clusterWideVariables, "spark"_L1, plan.spark);
-    addPlanSettingVariables(m_clusterWideVariables, "eventProcessor"_L1, plan.eventProcessor);
-    addInstallationVariables(m_clusterWideVariables, installedSettings, taskServerCount(plan));
-    addJarListVariables(m_clusterWideVariables, plan);
-    addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets, installedSettings);
-    // Paths in cipher-tool.properties are relative to the folder of the analytics server.
+    addPlanSettingVariables(m_clusterWideFacts, "eventStore"_L1, plan.eventStore);
+    addPlanSettingVariables(m_clusterWideFacts, "deploymentSync"_L1, plan.deploymentSync);
+    addPlanSettingVariables(m_clusterWideFacts, "cluster"_L1, plan.cluster);
+    addPlanSettingVariables(m_clusterWideFacts, "spark"_L1, plan.spark);
+    addPlanSettingVariables(m_clusterWideFacts, "eventProcessor"_L1, plan.eventProcessor);
+    addInstallationVariables(m_clusterWideFacts, installedSettings, taskServerCount(plan));
+    addJarListVariables(m_clusterWideFacts, plan);
+    addDeploymentSyncVariables(m_clusterWideFacts, plan, secrets, installedSettings);
+    // cipher-tool.properties needs the configuration folder without the prefix "wso2/analytics/"
+    // that it has in Enterprise Integrator.
     const QString folder = profile.analyticsFolder();
-    m_clusterWideVariables.texts[u"vault.configuration"_s] =
+    m_clusterWideFacts.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
-    m_clusterWideVariables.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
-    m_clusterWideVariables.texts[u"spark.effectiveMaster"_s] =
-        plan.spark.master.isEmpty() ? installedSettings.sparkMaster : plan.spark.master;
+    m_clusterWideFacts.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
+    m_clusterWideFacts.texts[u"spark.effectiveMaster"_s] =
+        plan.spark.master.isEmpty() ? installedSettings.embeddedSparkMasterValue
+                                    : plan.spark.master;
     for (const NodePlan &node : plan.nodes)
         m_memberAddresses.append(
             {{u"item.ip"_s, node.ip}, {u"item.port"_s, QString::number(node.port)}});
@@ -210,7 +215,7 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
 
 Facts NodeFactsBuilder::forNode(const NodePlan &node) const
 {
-    Facts facts = m_clusterWideVariables;
+    Facts facts = m_clusterWideFacts;
     facts.flags.insert(conditionFlagsFor(m_profile, m_plan, node).flags);
     addPlanSettingVariables(facts, "node"_L1, node);
     addDatabaseVariables(facts, m_plan, node, m_secrets, m_installedSettings);
@@ -247,7 +252,7 @@ const Facts &exampleTemplateVariables()
         plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
         plan.nodes.emplaceBack().id = u"other"_s;
         HomeNames installedSettings;
-        installedSettings.modesBeforeHighAvailability = QStringList{u"Single"_s};
+        installedSettings.enabledModesAboveHa = QStringList{u"Single"_s};
         NodePlan node;
         node.roles = Role::Dashboard | Role::Indexer;
         return NodeFactsBuilder({}, plan, {}, installedSettings).forNode(node);

@@ -30,9 +30,9 @@ struct Facts {
     bool satisfies(const QString &condition) const;
 };
 
-/// Builds the template variables for several nodes, computing the cluster-wide ones only once. All
-/// the nodes must have the same existing settings. The constructor's arguments must outlive the
-/// builder.
+/// Builds the template variables for several nodes, computing the cluster-wide ones only once. One
+/// builder serves only nodes that share `installedSettings`. The constructor's arguments must
+/// outlive the builder.
 class NodeFactsBuilder {
 public:
     NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
@@ -46,13 +46,13 @@ private:
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     const HomeNames &m_installedSettings;
-    Facts m_clusterWideVariables;
+    Facts m_clusterWideFacts;
     QList<TextMap>
         m_memberAddresses; ///< The address and Hazelcast port of each node, in plan order.
 };
 
-/// Returns the template variables for a node that is built from the unchanged product pack. They
-/// contain no passwords.
+/// Returns the template variables for a new node, whose files are still the original files of the
+/// product pack. The variables contain no passwords.
 Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns only the boolean template variables that depend on the product, the cluster-wide
@@ -75,7 +75,7 @@ QString fillPlaceholders(const QString &text, const Facts &facts);
 ///
 /// Values inside XML fragments are escaped here. All other values remain plain text, because the
 /// editor for the file's format escapes them.
-QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts);
+QList<EditOp> expandEdits(const FileEditRules &file, const Facts &facts);
 
 /// Adds the template variables for all datasources and registry mounts, such as "users.url". The
 /// "vault.*" variables must already be in `facts`, because they decide where passwords are stored.

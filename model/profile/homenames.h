@@ -14,8 +14,8 @@ struct DatasourceInfo {
     QString jndiName;
     /// The currently configured JDBC URL, or empty if no installation folder was read.
     QString url = {};
-    /// The name of the file that defines the datasource. It may be empty if the datasource is in
-    /// its usual file.
+    /// The name of the file that defines the datasource. Empty if that is the file in which DAS
+    /// Setup expects the datasource, such as master-datasources.xml.
     QString file = {};
     /// The currently configured database user.
     QString user = {};
@@ -29,43 +29,46 @@ struct DatasourceInfo {
 struct RegistryInstanceInfo {
     QString id;
     /// The name of the <dbConfig> element that the instance refers to.
-    QString configuration;
+    QString dbConfigName;
     /// True if the <cacheId> element has the usual form "user@URL". A deployment updates the
     /// element only in that case, so that a custom value is preserved.
-    bool hasCacheId = true;
+    bool hasStandardCacheId = true;
 };
 
-/// The datasource names and other existing settings of an installation folder that the plan does
-/// not specify. A deployment reuses them, so that a manually configured server keeps its names.
+/// The datasource names and other settings that already exist in an installation folder. A
+/// deployment reuses them, so that a manually configured server keeps its names.
 struct HomeNames {
-    /// The datasources, keyed by purpose, such as "local" or "users".
-    QMap<QString, DatasourceInfo> sources;
+    /// The datasources, keyed by the plan's key for the database, such as "users" for the user
+    /// store or "local" for the local registry.
+    QMap<QString, DatasourceInfo> datasourcesByDatabaseKey;
     /// The datasources that the plan does not manage, such as those that a user added.
     QList<DatasourceInfo> customDatasources;
     /// The name of the HBase datasource of the event store.
     QString hbaseDatasourceName = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
     QString hdfsDatasourceName = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
-    /// The <remoteInstance> element that the governance registry (/_system/governance) uses.
-    RegistryInstanceInfo registry;
+    /// The <remoteInstance> element for the shared registry, which is mounted at
+    /// /_system/governance.
+    RegistryInstanceInfo sharedRegistry;
     /// The <remoteInstance> element for a config registry (/_system/config) with its own database.
     RegistryInstanceInfo configRegistry;
-    /// The ID of the <remoteInstance> element that the config registry uses when it shares its
-    /// database with the governance registry.
+    /// The ID of the <remoteInstance> element from which /_system/config is mounted if the config
+    /// registry has no database of its own.
     QString configMountInstanceId;
-    /// The names of the analytics record stores, such as "EVENT_STORE_WO", that already have their
-    /// own cluster-wide datasource. A deployment leaves these stores unchanged.
-    QSet<QString> recordStoresToPreserve;
+    /// The names of the record stores, such as "EVENT_STORE_WO", that already use an external
+    /// database other than the event store's. A deployment leaves these stores unchanged.
+    QSet<QString> separatelyConfiguredRecordStores;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
     QHash<QString, qint64> members;
     /// The enabled <mode> elements that precede the high-availability mode in event-processor.xml.
     /// They must be disabled to use that mode, because the server uses the first enabled one.
-    QStringList modesBeforeHighAvailability;
-    /// True if clustering is enabled or a custom membership scheme is configured.
+    QStringList enabledModesAboveHa;
+    /// True if axis2.xml already defines how the node finds other cluster members: clustering is
+    /// enabled, or a custom membership scheme is configured.
     bool hasMemberDiscovery = false;
     /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
-    bool isVaultEncrypted = false;
+    bool hasCipherToolRun = false;
     bool hasSvnVaultAlias = false;
     /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
     int taskServerCount = -1;
@@ -74,7 +77,7 @@ struct HomeNames {
 
     /// True if the node's address in axis2.xml is a placeholder that is filled in at startup, as is
     /// common in containers.
-    bool setsAddressAtStartup = false;
+    bool hasPlaceholderMemberHost = false;
     /// True if the event processor runs in distributed mode on Apache Storm.
     bool usesStorm = false;
     /// True if the launcher passes -DportOffset, which overrides the port offset in carbon.xml.
@@ -84,12 +87,13 @@ struct HomeNames {
     /// True if the node is a presenter in high-availability mode, which means that it displays
     /// events but does not process them (facts: event processing, modes).
     bool isPresenter = false;
-    /// The value of carbon.spark.master to use if the plan names no external Spark cluster.
-    QString sparkMaster;
+    /// The value of carbon.spark.master that selects the embedded Spark cluster on this node. It is
+    /// written if the plan names no external Spark cluster.
+    QString embeddedSparkMasterValue;
 };
 
-/// Returns the datasource and registry names for a node that is built from the unchanged product
-/// pack, including default names for those that a deployment adds.
+/// Returns the datasource and registry names for a new node. The datasources that the product pack
+/// lacks and a deployment adds get default names.
 HomeNames defaultHomeNames(const ProductProfile &profile);
 
 } // namespace das

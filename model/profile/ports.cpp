@@ -26,9 +26,10 @@ QList<EffectivePort> effectivePorts(const ProductProfile &profile, const Cluster
     for (const PortTemplate &port : profile.ports) {
         if (!facts.satisfies(port.condition))
             continue;
-        const bool isShiftedByPortOffset = facts.satisfies(port.offsetCondition);
+        const bool isShiftedByPortOffset = facts.satisfies(port.portOffsetCondition);
         ports.append({port.id, port.number + (isShiftedByPortOffset ? node.portOffset : 0),
-                      port.usedBy, translateProfileText(port.description), isShiftedByPortOffset});
+                      port.peerKind, translateProfileText(port.description),
+                      isShiftedByPortOffset});
     }
     return ports;
 }
@@ -77,10 +78,10 @@ std::optional<int> FreePorts::findFreeClusterPort(qsizetype nodeIndex) const
     QSet<int> occupiedPorts = portsOfOtherNodesOnHost(nodeIndex);
     for (const EffectivePort &port : portsOf(node).sliced(1))
         occupiedPorts.insert(port.number);
-    int candidatePort = isPort(node.port) ? node.port : kDefaultHazelcastPort;
+    int candidatePort = isValidPortNumber(node.port) ? node.port : kDefaultHazelcastPort;
     while (occupiedPorts.contains(candidatePort))
         ++candidatePort;
-    return isPort(candidatePort) ? std::optional(candidatePort) : std::nullopt;
+    return isValidPortNumber(candidatePort) ? std::optional(candidatePort) : std::nullopt;
 }
 
 std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
@@ -93,9 +94,9 @@ std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
         const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // Ignore a collision of the first port with another node. That is the Hazelcast port,
-            // which the port offset does not change.
-            return !isDuplicate && isPort(port.number) &&
+            // The Hazelcast port, which comes first, may collide with another node's port here.
+            // No port offset could resolve that collision.
+            return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };
         if (std::ranges::all_of(portsOf(node), isPortFree))
@@ -122,7 +123,8 @@ int FreePorts::defaultPortOffset() const
     return m_profile == nullptr ? 0 : m_profile->traits.portOffset;
 }
 
-QList<QList<EffectivePort>> portsOfNodes(const ClusterPlan &plan, const ProductProfile *profile)
+QList<QList<EffectivePort>> effectivePortsPerNode(const ClusterPlan &plan,
+                                                  const ProductProfile *profile)
 {
     QList<QList<EffectivePort>> ports(plan.nodes.size());
     const FreePorts freePorts(plan, profile);

@@ -12,7 +12,7 @@
 
 namespace das {
 
-inline bool isPort(int number)
+inline bool isValidPortNumber(int number)
 {
     return number >= 1 && number <= 65535;
 }
@@ -23,8 +23,8 @@ struct EffectivePort {
     QString id;
     /// The port number, including the node's port offset if `isShiftedByPortOffset` is true.
     int number = 0;
-    /// Who connects to the port, such as "cluster" or "clients". See PortTemplate::usedBy.
-    QString audience;
+    /// Who connects to the port, such as "cluster" or "clients". See PortTemplate::peerKind.
+    QString peerKind;
     /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
     QString description;
     bool isShiftedByPortOffset = true;
@@ -61,12 +61,13 @@ private:
 
     ClusterPlan m_plan;
     const ProductProfile *m_profile;
-    /// Caches the ports at port offset 0. The key combines the two inputs that determine the ports:
-    /// the node's roles and whether it processes events in high-availability mode.
+    /// Caches a node's ports at port offset 0. The key encodes the node's roles and whether the
+    /// node is a high-availability worker.
     mutable QHash<int, QList<EffectivePort>> m_portCacheByRoles;
 };
 
 /// Returns effectivePorts() for each node, in plan order. The lists are empty if `profile` is null.
-QList<QList<EffectivePort>> portsOfNodes(const ClusterPlan &plan, const ProductProfile *profile);
+QList<QList<EffectivePort>> effectivePortsPerNode(const ClusterPlan &plan,
+                                                  const ProductProfile *profile);
 
 } // namespace das

@@ -20,11 +20,11 @@ namespace {
 /// ProductFact to `facts` for each "## Heading" section.
 void appendDocumentationSections(const QString &page, QList<ProductFact> &facts)
 {
-    const QStringList sections = page.split(u"\n## "_s);
-    const QString topic = sections.first().section(u'\n', 0, 0).mid(2).toLower();
-    for (const QString &markdownSection : sections.mid(1)) {
+    const QStringList headingAndSections = page.split(u"\n## "_s);
+    const QString pageTitle = headingAndSections.first().section(u'\n', 0, 0).mid(2).toLower();
+    for (const QString &markdownSection : headingAndSections.mid(1)) {
         const QString title = markdownSection.section(u'\n', 0, 0);
-        facts.append({topic + u", "_s + title.toLower(), title,
+        facts.append({pageTitle + u", "_s + title.toLower(), title,
                       markdownSection.section(u'\n', 1).trimmed()});
     }
 }

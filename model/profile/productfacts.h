@@ -13,7 +13,7 @@ struct ProductFact {
     QString text; ///< The section's text in Markdown. Its last paragraph gives the sources.
 };
 
-/// Returns all documented product behaviour in resources/facts/, ordered by page and section.
+/// Returns all sections of the documentation in resources/facts/, in page and section order.
 const QList<ProductFact> &productFacts();
 
 /// Returns the documentation section called `name`, such as "clustering, members", or nullptr if

@@ -22,7 +22,7 @@ struct EditTemplate {
     /// each optionally negated with "!". All of them must be true. Empty means always.
     QString condition;
     /// The name of a list in Facts::lists. If set, the rule is applied once for each list item.
-    QString forEach;
+    QString loopListName;
 
     // The path and format of the configuration file that contains the setting.
 
@@ -34,20 +34,19 @@ struct EditTemplate {
     // The remaining members control how the value is read from an existing installation.
 
     /// True if the product ignores leading and trailing whitespace in the value.
-    bool isTrimmed = false;
+    bool ignoresSurroundingWhitespace = false;
     /// The value with which WSO2 ships the setting, if it is known. A trailing "*" is a wildcard
     /// (facts: files, original settings).
-    std::optional<QString> originalValuePattern;
+    std::optional<QString> shippedValuePattern;
     /// The ID of the issue to report if an imported node has an unexpected value for this setting,
     /// such as "import.ha.host".
     QString issueId;
-    /// The name shown to the user for a setting that must be equal on all nodes, such as "the
-    /// cluster domain".
+    /// The name of the setting in messages about imported nodes, such as "the cluster domain".
     QString displayName;
 };
 
 /// A configuration file and the edits that a profile makes to it.
-struct FileTemplate {
+struct FileEditRules {
     /// The path of the file, relative to the installation folder.
     QString path;
     DocumentKind kind = DocumentKind::Xml;
@@ -59,11 +58,11 @@ struct FileTemplate {
 };
 
 /// Describes files, such as JDBC drivers, that are copied from this computer to each node.
-struct CopyTemplate {
+struct FileCopyRule {
     QString id;
     /// The name of the template variable that lists the files to copy, such as
     /// "database.driverJars".
-    QString forEach;
+    QString loopListName;
     /// The destination folder, relative to the installation folder.
     QString destinationFolder;
     /// The untranslated reason for the copy, which is shown to the user.
@@ -77,10 +76,10 @@ struct PortTemplate {
     /// The condition under which the port is open, in the syntax of EditTemplate::condition.
     QString condition;
     /// The condition under which the port offset is added to the number. Empty means always.
-    QString offsetCondition;
+    QString portOffsetCondition;
     /// Who connects to the port: "cluster" (other nodes), "clients" (programs), "people"
     /// (browsers), "local" (the same host) or "none" (the port is open but unused).
-    QString usedBy;
+    QString peerKind;
     /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
     QString description;
 };
@@ -88,7 +87,7 @@ struct PortTemplate {
 /// Translates the text of a profile's `why` or `what` attribute into the application's language.
 QString translateProfileText(const QString &text);
 
-/// Properties that differ between product versions and cannot be expressed as file edits.
+/// The capabilities and default values that differ between product versions.
 struct ProductTraits {
     /// True if index data is kept in a separate analytics file system, as in DAS 3.0.0
     /// (facts: event store, hdfs).
@@ -97,33 +96,33 @@ struct ProductTraits {
     /// (facts: event store, stores).
     bool hasWriteOptimizedStore = false;
     /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
-    bool hasDashboardOption = true;
+    bool hasDashboardNodeOption = true;
     /// True if the product includes WSO2 Machine Learner, which the flag -DdisableMl turns off
     /// (facts: launcher, flags).
     bool hasMachineLearner = false;
     /// True if a server's startup blocks until enough nodes are running. The required number is
     /// taskServerCount in tasks-config.xml (facts: clustering, task servers).
-    bool waitsForTaskServers = false;
+    bool startupWaitsForPeers = false;
     /// True if the product pack includes an SQL script for MySQL in strict mode
     /// (facts: databases, mysql scripts).
-    bool hasStrictMySqlScript = false;
+    bool hasMySqlStrictModeScript = false;
     /// True if a hazelcast.xml file overrides axis2.xml (facts: clustering, hazelcast.xml).
     bool readsHazelcastXml = false;
-    /// The possible paths of the file in which the server stores its node ID for the search index,
-    /// newest location first (facts: event store, node id). The paths are relative to the
-    /// installation folder. Empty if the product has no such file.
-    QStringList nodeIdFiles;
+    /// The paths at which the server may store the ID that identifies its share of the search
+    /// index (facts: event store, node id). The paths are relative to the installation folder,
+    /// newest location first. Empty if the product stores no such ID.
+    QStringList indexNodeIdPaths;
     /// True if the port offset also shifts the event processor's high-availability ports, 11224 and
     /// 10005 (facts: ports, port offset).
-    bool haPortsFollowOffset = false;
+    bool portOffsetShiftsHaPorts = false;
     /// The port offset in the original carbon.xml.
     int portOffset = 0;
     /// The default maximum Java heap size (-Xmx) in the start script (facts: launcher, heap size).
     QString heapSize;
     /// True if Spark's executors can read passwords from Secure Vault (facts: vault, spark).
-    bool executorsReadVault = false;
-    /// True if the password of the statistics database can be in Secure Vault even though Spark's
-    /// executors cannot read the vault (facts: vault, spark).
+    bool sparkExecutorsCanReadVault = false;
+    /// True if Spark can use API Manager's statistics database with its password in Secure Vault,
+    /// even if `sparkExecutorsCanReadVault` is false (facts: vault, spark).
     bool canEncryptStatisticsPassword = false;
     /// True if the product pack has the files that ciphertool.sh needs
     /// (facts: vault, ciphertool.sh).
@@ -134,16 +133,16 @@ struct ProductTraits {
     /// True if HA mode can save the event processor's state to disk
     /// (facts: event processing, state).
     bool supportsHaPersistence = false;
-    /// The value of carbon.spark.master for the embedded Spark cluster: "local" or "carbon"
-    /// (facts: spark, master setting).
-    QString sparkMaster;
+    /// The value of carbon.spark.master that makes the analyzers form their own Spark cluster. It
+    /// is "local" in older versions and "carbon" in newer ones (facts: spark, master setting).
+    QString embeddedSparkMasterValue;
     /// The name of the single-node mode in event-processor.xml, or empty if the version has none
     /// (facts: event processing, modes).
     QString singleNodeModeName;
     /// The name that WSO2's guides use for the datasource of the shared user store.
-    QString userDataSource;
+    QString userStoreDatasourceName;
     /// The name that WSO2's guides use for the datasource of the shared registry.
-    QString registryDataSource;
+    QString registryDatasourceName;
 };
 
 /// Describes a product version: how to recognize it, which ports it opens, and how to edit its
@@ -155,7 +154,7 @@ struct ProductProfile {
     QString versionLine;
     /// The Carbon kernel versions of the releases that the profile covers
     /// (facts: versions, components).
-    QStringList kernels;
+    QStringList carbonKernelVersions;
     /// The configuration folder, relative to the installation folder, such as "repository/conf".
     QString configuration;
     /// The start script, relative to the installation folder, such as "bin/wso2server.sh".
@@ -163,16 +162,16 @@ struct ProductProfile {
     /// The folder for JDBC drivers and other plain jars, relative to the installation folder.
     QString driverFolder;
     /// The folder for OSGi bundles, relative to the installation folder.
-    QString bundleFolder;
-    /// The deployment patterns that the product version supports.
+    QString osgiBundleFolder;
+    /// The ways of distributing roles over nodes (deployment patterns) that this version supports.
     QList<Pattern> patterns;
     ProductTraits traits;
     QList<PortTemplate> ports;
-    QList<FileTemplate> files;
-    QList<CopyTemplate> copies;
-    /// The rules for all settings that the profile changes or reads, across all files. A rule's
-    /// condition includes the condition of its file. Read-only rules have an empty `op.reason`.
-    QList<EditTemplate> settings;
+    QList<FileEditRules> files;
+    QList<FileCopyRule> copyRules;
+    /// A flat list of the edit rules of all `files`, plus the rules that only read a setting. Each
+    /// condition includes the condition of the rule's file. Read-only rules have no `op.reason`.
+    QList<EditTemplate> settingRules;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is
     /// "wso2/analytics" for Enterprise Integrator and empty otherwise (facts: versions, folders).

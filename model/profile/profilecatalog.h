@@ -9,7 +9,7 @@
 namespace das {
 
 /// Reads all built-in profiles, sorted by ID. Fails if a profile is invalid, if its ID differs from
-/// its file name, or if two profiles have the same version line.
+/// its file name, or if two profiles expect the same text in bin/version.txt.
 Result<QList<ProductProfile>> loadProfiles();
 
 /// Returns all built-in profiles, sorted by ID. Aborts the program if a profile is invalid; the

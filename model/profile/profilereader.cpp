@@ -29,21 +29,21 @@ const QStringList kOptionalRuleAttributes{u"secret"_s, u"default"_s, u"trimmed"_
 constexpr std::array kBooleanTraitAttributes{
     Keyword{&ProductTraits::hasAnalyticsFileSystem, "analytics-file-system"_L1},
     Keyword{&ProductTraits::hasWriteOptimizedStore, "write-optimized-store"_L1},
-    Keyword{&ProductTraits::hasDashboardOption, "dashboard-option"_L1},
+    Keyword{&ProductTraits::hasDashboardNodeOption, "dashboard-option"_L1},
     Keyword{&ProductTraits::hasMachineLearner, "machine-learner"_L1},
-    Keyword{&ProductTraits::waitsForTaskServers, "task-server-count"_L1},
-    Keyword{&ProductTraits::hasStrictMySqlScript, "mysql57-script"_L1},
+    Keyword{&ProductTraits::startupWaitsForPeers, "task-server-count"_L1},
+    Keyword{&ProductTraits::hasMySqlStrictModeScript, "mysql57-script"_L1},
     Keyword{&ProductTraits::readsHazelcastXml, "hazelcast-xml"_L1},
-    Keyword{&ProductTraits::haPortsFollowOffset, "ha-ports-follow-offset"_L1},
+    Keyword{&ProductTraits::portOffsetShiftsHaPorts, "ha-ports-follow-offset"_L1},
     Keyword{&ProductTraits::supportsHaPersistence, "ha-persistence"_L1},
-    Keyword{&ProductTraits::executorsReadVault, "executors-read-vault"_L1}};
+    Keyword{&ProductTraits::sparkExecutorsCanReadVault, "executors-read-vault"_L1}};
 /// Maps the text attributes of <traits> to the members of ProductTraits.
 constexpr std::array kTextTraitAttributes{
     Keyword{&ProductTraits::heapSize, "heap-size"_L1},
-    Keyword{&ProductTraits::sparkMaster, "spark-master"_L1},
+    Keyword{&ProductTraits::embeddedSparkMasterValue, "spark-master"_L1},
     Keyword{&ProductTraits::singleNodeModeName, "single-mode"_L1},
-    Keyword{&ProductTraits::userDataSource, "user-data-source"_L1},
-    Keyword{&ProductTraits::registryDataSource, "registry-data-source"_L1}};
+    Keyword{&ProductTraits::userStoreDatasourceName, "user-data-source"_L1},
+    Keyword{&ProductTraits::registryDatasourceName, "registry-data-source"_L1}};
 
 std::optional<QString> optionalAttribute(const QDomElement &element, const QString &name)
 {
@@ -54,7 +54,7 @@ std::optional<QString> optionalAttribute(const QDomElement &element, const QStri
 struct ProfileParseState {
     const IncludedFileReader &readIncludedFile;
     ProductProfile profile = {};
-    /// The `id` attributes that have been read so far, for detecting duplicates.
+    /// The IDs of the rules that have been parsed so far, for detecting duplicates.
     QSet<QString> seenRuleIds = {};
     /// The names of the included files that are being parsed, for detecting circular includes.
     QStringList includeStack = {};
@@ -65,7 +65,7 @@ class ProfileFileReader {
 public:
     ProfileFileReader(ProfileParseState &state, const QByteArray &bytes, const QString &file,
                       QLatin1StringView rootName)
-        : m_state(state),
+        : m_sharedParseState(state),
           m_profile(state.profile),
           m_xml(bytes, file, rootName)
     {
@@ -79,18 +79,18 @@ public:
         else
             m_xml.checkAttributes(root, {});
         for (const QDomElement &element : m_xml.children(root))
-            readElement(element);
+            readTopLevelElement(element);
         return m_xml.result();
     }
 
 private:
     /// Returns `text` with the ${product.*} placeholders replaced by the profile's paths.
-    QString withProductPaths(QString text) const
+    QString withPathPlaceholdersFilled(QString text) const
     {
         return text.replace(u"${product.configuration}"_s, m_profile.configuration)
             .replace(u"${product.launcher}"_s, m_profile.launcher)
             .replace(u"${product.driverFolder}"_s, m_profile.driverFolder)
-            .replace(u"${product.bundleFolder}"_s, m_profile.bundleFolder);
+            .replace(u"${product.bundleFolder}"_s, m_profile.osgiBundleFolder);
     }
 
     void readProfileAttributes(const QDomElement &root)
@@ -101,20 +101,20 @@ private:
         m_profile.id = root.attribute(u"id"_s);
         m_profile.title = root.attribute(u"title"_s);
         m_profile.versionLine = root.attribute(u"version-line"_s);
-        m_profile.kernels = root.attribute(u"kernels"_s).split(u' ');
+        m_profile.carbonKernelVersions = root.attribute(u"kernels"_s).split(u' ');
         m_profile.configuration = root.attribute(u"configuration"_s);
         m_profile.launcher = root.attribute(u"launcher"_s);
         m_profile.driverFolder = root.attribute(u"driver-folder"_s);
-        m_profile.bundleFolder = root.attribute(u"bundle-folder"_s);
+        m_profile.osgiBundleFolder = root.attribute(u"bundle-folder"_s);
         for (const QString &name : root.attribute(u"patterns"_s).split(u' ', Qt::SkipEmptyParts)) {
             const std::optional<Pattern> pattern = patternNamed(name);
             if (!pattern)
-                return m_xml.refuse(root, u"there is no pattern \"%1\""_s.arg(name));
+                return m_xml.recordError(root, u"there is no pattern \"%1\""_s.arg(name));
             m_profile.patterns.append(*pattern);
         }
     }
 
-    void readElement(const QDomElement &element)
+    void readTopLevelElement(const QDomElement &element)
     {
         const QString name = element.tagName();
         if (name == "file"_L1)
@@ -126,11 +126,11 @@ private:
         else if (name == "port"_L1)
             readPort(element);
         else if (name == "copy"_L1)
-            readCopy(element);
+            readCopyRule(element);
         else if (name == "read"_L1)
             readImportedSetting(element);
         else
-            m_xml.refuse(element, u"unknown element <%1>"_s.arg(name));
+            m_xml.recordError(element, u"unknown element <%1>"_s.arg(name));
         m_xml.checkEmpty(element);
     }
 
@@ -144,13 +144,15 @@ private:
         m_xml.checkAttributes(element, requiredAttributes,
                               {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s});
         ProductTraits &traits = m_profile.traits;
-        traits.portOffset = m_xml.number(element, u"port-offset"_s);
-        traits.nodeIdFiles = element.attribute(u"node-id-files"_s).split(u' ', Qt::SkipEmptyParts);
-        traits.canEncryptStatisticsPassword = m_xml.boolean(element, u"statistics-in-vault"_s);
-        traits.needsJava8 = m_xml.boolean(element, u"needs-java8"_s);
-        traits.hasCipherTool = m_xml.boolean(element, u"cipher-tool"_s, true);
+        traits.portOffset = m_xml.readIntAttribute(element, u"port-offset"_s);
+        traits.indexNodeIdPaths =
+            element.attribute(u"node-id-files"_s).split(u' ', Qt::SkipEmptyParts);
+        traits.canEncryptStatisticsPassword =
+            m_xml.readBoolAttribute(element, u"statistics-in-vault"_s);
+        traits.needsJava8 = m_xml.readBoolAttribute(element, u"needs-java8"_s);
+        traits.hasCipherTool = m_xml.readBoolAttribute(element, u"cipher-tool"_s, true);
         for (const auto &trait : kBooleanTraitAttributes)
-            traits.*trait.value = m_xml.boolean(element, trait.word);
+            traits.*trait.value = m_xml.readBoolAttribute(element, trait.word);
         for (const auto &trait : kTextTraitAttributes)
             traits.*trait.value = element.attribute(trait.word);
     }
@@ -161,54 +163,56 @@ private:
         if (!m_xml.result())
             return;
         const QString name = element.attribute(u"part"_s);
-        if (m_state.includeStack.contains(name))
-            return m_xml.refuse(element, u"the part %1 is used in itself"_s.arg(name));
-        const Result<QByteArray> bytes = m_state.readIncludedFile(name);
+        if (m_sharedParseState.includeStack.contains(name))
+            return m_xml.recordError(element, u"the part %1 is used in itself"_s.arg(name));
+        const Result<QByteArray> bytes = m_sharedParseState.readIncludedFile(name);
         if (!bytes)
-            return m_xml.refuse(element, bytes.error().message);
-        m_state.includeStack.append(name);
-        ProfileFileReader includedFileReader(m_state, *bytes, u"parts/%1.xml"_s.arg(name),
-                                             "part"_L1);
-        if (const Result<> readResult = includedFileReader.read(); !readResult)
-            m_xml.refuse(readResult.error());
-        m_state.includeStack.removeLast();
+            return m_xml.recordError(element, bytes.error().message);
+        m_sharedParseState.includeStack.append(name);
+        ProfileFileReader partReader(m_sharedParseState, *bytes, u"parts/%1.xml"_s.arg(name),
+                                     "part"_L1);
+        if (const Result<> readResult = partReader.read(); !readResult)
+            m_xml.recordError(readResult.error());
+        m_sharedParseState.includeStack.removeLast();
     }
 
     void readPort(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"id"_s, u"number"_s, u"users"_s, u"what"_s},
                               {u"when"_s, u"offset-when"_s});
-        const QStringList validAudiences{u"cluster"_s, u"clients"_s, u"people"_s, u"local"_s,
+        const QStringList validPeerKinds{u"cluster"_s, u"clients"_s, u"people"_s, u"local"_s,
                                          u"none"_s};
-        if (!validAudiences.contains(element.attribute(u"users"_s)))
-            m_xml.refuse(element, u"users must be one of %1"_s.arg(validAudiences.join(u", "_s)));
+        if (!validPeerKinds.contains(element.attribute(u"users"_s)))
+            m_xml.recordError(element,
+                              u"users must be one of %1"_s.arg(validPeerKinds.join(u", "_s)));
         m_profile.ports.append({.id = element.attribute(u"id"_s),
-                                .number = m_xml.number(element, u"number"_s),
+                                .number = m_xml.readIntAttribute(element, u"number"_s),
                                 .condition = readCondition(element, u"when"_s),
-                                .offsetCondition = readCondition(element, u"offset-when"_s),
-                                .usedBy = element.attribute(u"users"_s),
+                                .portOffsetCondition = readCondition(element, u"offset-when"_s),
+                                .peerKind = element.attribute(u"users"_s),
                                 .description = element.attribute(u"what"_s)});
     }
 
-    void readCopy(const QDomElement &element)
+    void readCopyRule(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"id"_s, u"for-each"_s, u"to"_s, u"why"_s});
-        m_profile.copies.append({.id = readUniqueId(element),
-                                 .forEach = readForEachListName(element),
-                                 .destinationFolder = withProductPaths(element.attribute(u"to"_s)),
-                                 .reason = element.attribute(u"why"_s)});
+        m_profile.copyRules.append(
+            {.id = readUniqueId(element),
+             .loopListName = readForEachListName(element),
+             .destinationFolder = withPathPlaceholdersFilled(element.attribute(u"to"_s)),
+             .reason = element.attribute(u"why"_s)});
     }
 
-    /// Reads the XML attributes that every rule has, whether it edits or only reads a setting.
-    EditTemplate readRuleAttributes(const QDomElement &element)
+    /// Parses the XML attributes that edit rules and read-only rules have in common.
+    EditTemplate readCommonRuleAttributes(const QDomElement &element)
     {
         EditTemplate setting;
         setting.op.id = readUniqueId(element);
         setting.op.location = element.attribute(u"at"_s);
-        setting.op.secret = m_xml.boolean(element, u"secret"_s);
+        setting.op.secret = m_xml.readBoolAttribute(element, u"secret"_s);
         setting.op.defaultValue = optionalAttribute(element, u"default"_s);
-        setting.isTrimmed = m_xml.boolean(element, u"trimmed"_s);
-        setting.originalValuePattern = optionalAttribute(element, u"stock"_s);
+        setting.ignoresSurroundingWhitespace = m_xml.readBoolAttribute(element, u"trimmed"_s);
+        setting.shippedValuePattern = optionalAttribute(element, u"stock"_s);
         setting.issueId = element.attribute(u"issue"_s);
         setting.displayName = element.attribute(u"what"_s);
         return setting;
@@ -220,39 +224,40 @@ private:
         m_xml.checkAttributes(element, {u"id"_s, u"file"_s, u"at"_s},
                               kOptionalRuleAttributes + QStringList{u"optional"_s});
         const QString file = element.attribute(u"file"_s);
-        EditTemplate setting = readRuleAttributes(element);
+        EditTemplate setting = readCommonRuleAttributes(element);
         setting.path = m_profile.configuration + u'/' + file;
-        setting.isOptional = m_xml.boolean(element, u"optional"_s);
-        if (file == "${product.launcher}"_L1) { // The setting is a Java option in the launcher.
+        setting.isOptional = m_xml.readBoolAttribute(element, u"optional"_s);
+        if (file == "${product.launcher}"_L1) { // Settings in the start script are Java options.
             setting.path = m_profile.launcher;
             setting.kind = DocumentKind::Shell;
             setting.op.verb = EditVerb::JavaOption;
         }
         checkXmlPathSyntax(element, setting);
-        m_profile.settings.append(setting);
+        m_profile.settingRules.append(setting);
     }
 
     void readFile(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"path"_s, u"kind"_s}, {u"when"_s, u"optional"_s});
-        const QString kindName = element.attribute(u"kind"_s);
-        const auto *kind =
-            std::ranges::find(kDocumentKindKeywords, kindName, &Keyword<DocumentKind>::word);
+        const QString documentKindName = element.attribute(u"kind"_s);
+        const auto *kind = std::ranges::find(kDocumentKindKeywords, documentKindName,
+                                             &Keyword<DocumentKind>::word);
         if (kind == kDocumentKindKeywords.end())
-            return m_xml.refuse(element, u"there is no kind \"%1\""_s.arg(kindName));
-        FileTemplate file{withProductPaths(element.attribute(u"path"_s)), kind->value,
-                          readCondition(element, u"when"_s), m_xml.boolean(element, u"optional"_s)};
+            return m_xml.recordError(element, u"there is no kind \"%1\""_s.arg(documentKindName));
+        FileEditRules file{withPathPlaceholdersFilled(element.attribute(u"path"_s)), kind->value,
+                           readCondition(element, u"when"_s),
+                           m_xml.readBoolAttribute(element, u"optional"_s)};
         for (const QDomElement &edit : m_xml.children(element))
             readEdit(edit, file);
         m_profile.files.append(file);
     }
 
-    void readEdit(const QDomElement &element, FileTemplate &file)
+    void readEdit(const QDomElement &element, FileEditRules &file)
     {
         const auto *verbKeyword =
             std::ranges::find(kEditVerbKeywords, element.tagName(), &Keyword<EditVerb>::word);
         if (verbKeyword == kEditVerbKeywords.end())
-            return m_xml.refuse(element, u"there is no edit <%1>"_s.arg(element.tagName()));
+            return m_xml.recordError(element, u"there is no edit <%1>"_s.arg(element.tagName()));
         const EditVerb verb = verbKeyword->value;
         const bool takesXmlFragment = verb == EditVerb::Ensure || verb == EditVerb::SetChildren;
         QStringList requiredAttributes{u"id"_s, u"at"_s, u"why"_s};
@@ -261,23 +266,23 @@ private:
         m_xml.checkAttributes(element, requiredAttributes,
                               kOptionalRuleAttributes +
                                   QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s});
-        EditTemplate edit = readRuleAttributes(element);
+        EditTemplate edit = readCommonRuleAttributes(element);
         edit.op.verb = verb;
-        edit.op.value = takesXmlFragment ? m_xml.cdata(element) : element.attribute(u"value"_s);
+        edit.op.value = takesXmlFragment ? m_xml.readCdata(element) : element.attribute(u"value"_s);
         edit.op.precedingSiblingPath = element.attribute(u"after"_s);
-        edit.op.insertsOnlyIfMissing = m_xml.boolean(element, u"once"_s);
+        edit.op.insertsOnlyIfMissing = m_xml.readBoolAttribute(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
         edit.path = file.path;
         edit.kind = file.kind;
         edit.isOptional = file.optional;
         edit.condition = readCondition(element, u"when"_s);
-        edit.forEach = readForEachListName(element);
+        edit.loopListName = readForEachListName(element);
         if (!takesXmlFragment)
             m_xml.checkEmpty(element);
         checkPlaceholders(element, edit);
         checkXmlPathSyntax(element, edit);
         file.edits.append(edit);
-        m_profile.settings.emplaceBack(edit).condition.append(u' ' + file.condition);
+        m_profile.settingRules.emplaceBack(edit).condition.append(u' ' + file.condition);
     }
 
     /// Returns the attribute "id", and records an error if the profile or an included file has
@@ -285,9 +290,9 @@ private:
     QString readUniqueId(const QDomElement &element)
     {
         QString id = element.attribute(u"id"_s);
-        if (m_state.seenRuleIds.contains(id))
-            m_xml.refuse(element, u"the id \"%1\" is used twice"_s.arg(id));
-        m_state.seenRuleIds.insert(id);
+        if (m_sharedParseState.seenRuleIds.contains(id))
+            m_xml.recordError(element, u"the id \"%1\" is used twice"_s.arg(id));
+        m_sharedParseState.seenRuleIds.insert(id);
         return id;
     }
 
@@ -300,7 +305,7 @@ private:
             const QString name =
                 conditionTerm.startsWith(u'!') ? conditionTerm.mid(1) : conditionTerm;
             if (!exampleTemplateVariables().flags.contains(name))
-                m_xml.refuse(element, u"there is no flag fact \"%1\""_s.arg(name));
+                m_xml.recordError(element, u"there is no flag fact \"%1\""_s.arg(name));
         }
         return condition;
     }
@@ -310,7 +315,7 @@ private:
     {
         QString name = element.attribute(u"for-each"_s);
         if (element.hasAttribute(u"for-each"_s) && !exampleTemplateVariables().lists.contains(name))
-            m_xml.refuse(element, u"there is no list fact \"%1\""_s.arg(name));
+            m_xml.recordError(element, u"there is no list fact \"%1\""_s.arg(name));
         return name;
     }
 
@@ -321,7 +326,7 @@ private:
         for (const QString &path : {edit.op.location, edit.op.precedingSiblingPath}) {
             const Result<XmlPath> parsedPath = parseXmlPath(path);
             if (!path.isEmpty() && !parsedPath)
-                m_xml.refuse(element, parsedPath.error().message);
+                m_xml.recordError(element, parsedPath.error().message);
         }
     }
 
@@ -332,12 +337,12 @@ private:
             edit.op.location + edit.op.value + edit.op.precedingSiblingPath;
         for (const QString &name : placeholdersIn(textWithPlaceholders)) {
             if (!exampleVariables.texts.contains(name) &&
-                !exampleVariables.lists.value(edit.forEach).value(0).contains(name))
-                m_xml.refuse(element, u"there is no fact \"%1\""_s.arg(name));
+                !exampleVariables.lists.value(edit.loopListName).value(0).contains(name))
+                m_xml.recordError(element, u"there is no fact \"%1\""_s.arg(name));
         }
     }
 
-    ProfileParseState &m_state;
+    ProfileParseState &m_sharedParseState;
     ProductProfile &m_profile;
     StrictXmlReader m_xml;
 };

@@ -13,7 +13,7 @@ QString roleOption(const ProductProfile &profile, Roles roles)
     for (const Role role : allRoles()) {
         if (roles != Roles(role))
             continue;
-        return role == Role::Dashboard && !profile.traits.hasDashboardOption
+        return role == Role::Dashboard && !profile.traits.hasDashboardNodeOption
                    ? QString()
                    : u'-' + roleName(role) + u"Node"_s;
     }
@@ -58,25 +58,26 @@ QString sparkAddress(const ProductProfile &profile, const NodePlan &node)
 }
 
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
-                            bool flagsInLauncher)
+                            bool launcherHasRoleFlags)
 {
     if (const QString option = roleOption(profile, node.roles); !option.isEmpty())
         return {option};
     QStringList options;
-    if (!flagsInLauncher) {
+    if (!launcherHasRoleFlags) {
         for (const QString &flag : startFlags(profile, node.roles))
             options.append(u"-D"_s + flag + u"=true"_s);
     }
     return options;
 }
 
-QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher)
+QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
+                         bool launcherHasRoleFlags)
 {
     QStringList commandWords{u"sh"_s, profile.launcher};
     if (const QString address = sparkAddress(profile, node); !address.isEmpty())
         commandWords =
             QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + commandWords;
-    QStringList options = launcherOptions(profile, node, flagsInLauncher);
+    QStringList options = launcherOptions(profile, node, launcherHasRoleFlags);
     // Order the arguments as WSO2's guides do: "-receiverNode start", but "start -Dname=true".
     options.insert(roleOption(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
     return (commandWords + options).join(u' ');

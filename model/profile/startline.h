@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Determines how the nodes are started: the command line of each node and the start order. The
-/// runbook, the node bundles and the playbooks are generated from these functions.
+/// Determines the command that starts each node, and the order in which the nodes start. The
+/// generated instructions (RUNBOOK.md), start scripts and Ansible playbooks use these functions.
 #include "profile/productprofile.h"
 
 namespace das {
@@ -13,7 +13,7 @@ namespace das {
 QStringList startFlags(const ProductProfile &profile, Roles roles);
 
 /// Returns true if the product's Spark binds to the address in the environment variable
-/// SPARK_LOCAL_IP. This is the case from carbon-analytics 1.2.7 on.
+/// SPARK_LOCAL_IP. This requires version 1.2.7 or later of WSO2's carbon-analytics component.
 bool readsSparkLocalIp(const ProductProfile &profile);
 
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
@@ -21,15 +21,16 @@ bool readsSparkLocalIp(const ProductProfile &profile);
 QString sparkAddress(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the start script's arguments that select the node's roles: an option such as
-/// -receiverNode, or -D flags. If `flagsInLauncher` is true, the -D flags are omitted because the
-/// script already contains them.
+/// -receiverNode, or -D flags. If `launcherHasRoleFlags` is true, the -D flags are omitted because
+/// the script already contains them.
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
-                            bool flagsInLauncher);
+                            bool launcherHasRoleFlags);
 
 /// Returns the shell command that starts the node from its installation folder, such as
 /// "sh bin/wso2server.sh -receiverNode start".
 /// The command sets SPARK_LOCAL_IP if the node needs it.
-QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher);
+QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
+                         bool launcherHasRoleFlags);
 
 /// Returns the nodes in groups, in the order in which they must start: receivers, analyzers,
 /// indexers, then dashboards. A node with several roles appears only in its earliest group. The

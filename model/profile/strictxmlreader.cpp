@@ -33,18 +33,18 @@ QList<QDomNode> childNodesWithoutComments(const QDomElement &element)
 } // namespace
 
 StrictXmlReader::StrictXmlReader(const QByteArray &bytes, QString file, QLatin1StringView rootName)
-    : m_file(std::move(file))
+    : m_fileName(std::move(file))
 {
-    const Result<QDomDocument> document = parseDocument(bytes, m_file);
+    const Result<QDomDocument> document = parseDocument(bytes, m_fileName);
     if (!document) {
-        refuse(document.error());
+        recordError(document.error());
         return;
     }
     m_document = *document;
     if (const QDomElement root = m_document.documentElement(); root.tagName() == rootName)
         m_root = root;
     else
-        refuse(root, u"the root element must be <%1>"_s.arg(rootName));
+        recordError(root, u"the root element must be <%1>"_s.arg(rootName));
 }
 
 QList<QDomElement> StrictXmlReader::children(const QDomElement &parent)
@@ -54,72 +54,73 @@ QList<QDomElement> StrictXmlReader::children(const QDomElement &parent)
         if (node.isElement())
             elements.append(node.toElement());
         else
-            refuse(node, u"<%1> takes no text"_s.arg(parent.tagName()));
+            recordError(node, u"<%1> takes no text"_s.arg(parent.tagName()));
     }
     return elements;
 }
 
-QString StrictXmlReader::cdata(const QDomElement &element)
+QString StrictXmlReader::readCdata(const QDomElement &element)
 {
     const QList<QDomNode> nodes = childNodesWithoutComments(element);
     if (nodes.size() == 1 && nodes.first().isCDATASection())
         return nodes.first().nodeValue();
-    refuse(element, u"<%1> must contain exactly one CDATA section"_s.arg(element.tagName()));
+    recordError(element, u"<%1> must contain exactly one CDATA section"_s.arg(element.tagName()));
     return {};
 }
 
-bool StrictXmlReader::boolean(const QDomElement &element, const QString &name, bool fallback)
+bool StrictXmlReader::readBoolAttribute(const QDomElement &element, const QString &name,
+                                        bool fallback)
 {
     if (!element.hasAttribute(name))
         return fallback;
     const QString text = element.attribute(name);
     if (text != "true"_L1 && text != "false"_L1)
-        refuse(element, u"\"%1\" is not true or false"_s.arg(text));
+        recordError(element, u"\"%1\" is not true or false"_s.arg(text));
     return text == "true"_L1;
 }
 
-int StrictXmlReader::number(const QDomElement &element, const QString &name)
+int StrictXmlReader::readIntAttribute(const QDomElement &element, const QString &name)
 {
     const QString text = element.attribute(name);
     bool isNumber = false;
     const int value = text.toInt(&isNumber);
     if (!isNumber || value < 0)
-        refuse(element, u"\"%1\" is not a number"_s.arg(text));
+        recordError(element, u"\"%1\" is not a number"_s.arg(text));
     return value;
 }
 
 void StrictXmlReader::checkAttributes(const QDomElement &element, const QStringList &requiredNames,
-                                      const QStringList &optional)
+                                      const QStringList &optionalNames)
 {
     const QDomNamedNodeMap attributes = element.attributes();
     QStringList unknownAttributeNames;
     for (int i = 0; i < attributes.size(); ++i) {
         const QString name = attributes.item(i).nodeName();
-        if (!requiredNames.contains(name) && !optional.contains(name))
+        if (!requiredNames.contains(name) && !optionalNames.contains(name))
             unknownAttributeNames.append(name);
     }
     unknownAttributeNames.sort(); // The order of QDomNamedNodeMap differs from run to run.
     if (!unknownAttributeNames.isEmpty())
-        refuse(element,
-               u"<%1> has no attribute %2"_s.arg(element.tagName(), unknownAttributeNames.first()));
+        recordError(element, u"<%1> has no attribute %2"_s.arg(element.tagName(),
+                                                               unknownAttributeNames.first()));
     for (const QString &name : requiredNames) {
         if (!element.hasAttribute(name))
-            refuse(element, u"<%1> needs the attribute %2"_s.arg(element.tagName(), name));
+            recordError(element, u"<%1> needs the attribute %2"_s.arg(element.tagName(), name));
     }
 }
 
 void StrictXmlReader::checkEmpty(const QDomElement &element)
 {
     for (const QDomElement &child : children(element))
-        refuse(child, u"unknown element <%1>"_s.arg(child.tagName()));
+        recordError(child, u"unknown element <%1>"_s.arg(child.tagName()));
 }
 
-void StrictXmlReader::refuse(const QDomNode &node, const QString &message)
+void StrictXmlReader::recordError(const QDomNode &node, const QString &message)
 {
-    refuse({message, m_file, node.lineNumber()});
+    recordError({message, m_fileName, node.lineNumber()});
 }
 
-void StrictXmlReader::refuse(const Error &error)
+void StrictXmlReader::recordError(const Error &error)
 {
     if (!m_firstError)
         m_firstError = error;

@@ -30,30 +30,30 @@ public:
     QList<QDomElement> children(const QDomElement &parent);
     /// Returns the content of the CDATA section in `element`, unchanged. It is an error if the
     /// element contains anything else, apart from comments and white space.
-    QString cdata(const QDomElement &element);
+    QString readCdata(const QDomElement &element);
     /// Returns the attribute `name`, which must be "true" or "false", or `fallback` if it is
     /// missing.
-    bool boolean(const QDomElement &element, const QString &name, bool fallback = false);
+    bool readBoolAttribute(const QDomElement &element, const QString &name, bool fallback = false);
     /// Returns the attribute `name`, which must be a whole number that is not negative.
-    int number(const QDomElement &element, const QString &name);
+    int readIntAttribute(const QDomElement &element, const QString &name);
 
     /// Records an error if `element` lacks a required attribute, or has an attribute that is
     /// neither required nor optional.
     void checkAttributes(const QDomElement &element, const QStringList &requiredNames,
-                         const QStringList &optional = {});
+                         const QStringList &optionalNames = {});
     /// Checks that `element` contains neither text nor elements.
     void checkEmpty(const QDomElement &element);
 
     /// Records an error at the line of `node`. For an element, that is where its start tag ends.
-    void refuse(const QDomNode &node, const QString &message);
-    /// Records an error that was found in another file.
-    void refuse(const Error &error);
+    void recordError(const QDomNode &node, const QString &message);
+    /// Records an error that already has a file name and line, such as one from an included file.
+    void recordError(const Error &error);
 
     /// Returns the first error that was recorded, or success if there was none.
     Result<> result() const;
 
 private:
-    QString m_file;
+    QString m_fileName;
     QDomDocument m_document;
     QDomElement m_root;
     std::optional<Error> m_firstError;

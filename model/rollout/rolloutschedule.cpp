@@ -79,8 +79,8 @@ Result<Todo> todoOf(const ClusterPlan &plan, const ProductProfile &profile,
 {
     QHash<QString, QString> startLines;
     for (const NodeChanges &changes : launcherChanges(profile, plan))
-        startLines.insert(changes.nodeId,
-                          startLine(profile, *plan.node(changes.nodeId), changes.flagsInLauncher));
+        startLines.insert(changes.nodeId, startCommandLine(profile, *plan.node(changes.nodeId),
+                                                           changes.launcherHasRoleFlags));
     Todo todo;
     for (const NodePlan &node : order) {
         const auto now = std::ranges::find(found, node.id, &NodeSurvey::id);

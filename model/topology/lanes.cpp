@@ -123,7 +123,7 @@ void nameTiles(TopologyLane &lane)
 QList<TopologyLane> topologyLanes(const ClusterPlan &plan, const ProductProfile *profile,
                                   const TopologyState &state)
 {
-    const QList<QList<EffectivePort>> ports = portsOfNodes(plan, profile);
+    const QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
     const QStringList boxIds = nodeBoxIds(plan);
     const bool hasRepository = plan.deploymentSync.kind == SyncKind::Svn;
     const bool areAlike =

@@ -53,7 +53,7 @@ QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
 {
     QList<NamedPort> shown;
     for (const EffectivePort &port : ports)
-        if (port.audience != "none"_L1)
+        if (port.peerKind != "none"_L1)
             shown.append(named(port));
     if (shown.isEmpty())
         shown.append({0, Text::tr("Cluster"), node.port});

@@ -39,7 +39,7 @@ QString portNumbers(const NodePlan &node, const QList<EffectivePort> &ports)
 {
     QStringList numbers;
     for (const EffectivePort &port : ports)
-        if (port.audience != "local"_L1 && port.audience != "none"_L1)
+        if (port.peerKind != "local"_L1 && port.peerKind != "none"_L1)
             numbers.append(QString::number(port.number));
     return numbers.isEmpty() ? QString::number(node.port) : numbers.join(", "_L1);
 }

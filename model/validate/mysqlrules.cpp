@@ -126,7 +126,7 @@ void checkInvalidDatabaseHost(const ConnectionRuleContext &context)
         const int port = match.captured(2).toInt();
         fix = context.fix(Text::tr("Use %1").arg(name), [name, port](DatabaseConnection &changed) {
             changed.host = name;
-            if (isPort(port))
+            if (isValidPortNumber(port))
                 changed.port = port;
         });
     }
@@ -192,7 +192,7 @@ void checkLoopbackDatabaseHost(const ConnectionRuleContext &context)
 
 void checkDatabasePortRange(const ConnectionRuleContext &context)
 {
-    if (!isPort(context.connection.port))
+    if (!isValidPortNumber(context.connection.port))
         context.addIssue(
             "port"_L1, Text::tr("%1 is not a valid port").arg(context.connection.port),
             Text::tr("Enter a port from 1 to 65535."),

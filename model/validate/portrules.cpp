@@ -98,7 +98,7 @@ Fix unusedPortOffsetFix(const RuleInput &input, qsizetype index)
 void checkClusterPortRange(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
-        if (!isPort(input.plan.nodes[i].port))
+        if (!isValidPortNumber(input.plan.nodes[i].port))
             issues.add(nodeKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
                        Text::tr("Enter a port from 1 to 65535."), unusedClusterPortFix(input, i));

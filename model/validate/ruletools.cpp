@@ -102,7 +102,7 @@ bool isEndpoint(QStringView text)
 {
     const qsizetype colonIndex = text.lastIndexOf(u':');
     return colonIndex > 0 && isHostName(text.first(colonIndex)) &&
-           isPort(text.sliced(colonIndex + 1).toInt());
+           isValidPortNumber(text.sliced(colonIndex + 1).toInt());
 }
 
 bool isValidDatabaseName(QStringView name)

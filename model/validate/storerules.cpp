@@ -74,7 +74,7 @@ void checkEvenZooKeeperCount(const RuleInput &input, Issues &issues)
 
 void checkZooKeeperPortRange(const RuleInput &input, Issues &issues)
 {
-    if (usesHBase(input) && !isPort(input.plan.eventStore.zookeeperPort))
+    if (usesHBase(input) && !isValidPortNumber(input.plan.eventStore.zookeeperPort))
         issues.add(u"eventStore/zookeeperPort"_s,
                    Text::tr("%1 is not a valid port").arg(input.plan.eventStore.zookeeperPort),
                    Text::tr("Enter a port from 1 to 65535."),
@@ -136,7 +136,7 @@ void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
     const QRegularExpressionMatch match = pattern.match(hdfsUrl);
     if (!usesHdfs(input) || hdfsUrl.isEmpty() ||
         (match.hasMatch() && isHostName(match.captured(1)) &&
-         (match.captured(2).isEmpty() || isPort(match.captured(2).toInt()))))
+         (match.captured(2).isEmpty() || isValidPortNumber(match.captured(2).toInt()))))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port"));
     if (isEndpoint(hdfsUrl))

@@ -108,7 +108,8 @@ bool RuleInput::areInstalledJarsKnown() const
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackSurveys &packs)
 {
-    const RuleInput input{plan, profile, portsOfNodes(plan, profile), packs, allPlanValues(plan)};
+    const RuleInput input{plan, profile, effectivePortsPerNode(plan, profile), packs,
+                          allPlanValues(plan)};
     Issues issues;
     for (const std::span<const Rule> table : ruleTables()) {
         for (const Rule &rule : table) {

@@ -23,14 +23,14 @@ Severity readSeverity(StrictXmlReader &xml, const QDomElement &element)
         if (name == severityName(severity))
             return severity;
     }
-    xml.refuse(element, u"there is no severity \"%1\""_s.arg(name));
+    xml.recordError(element, u"there is no severity \"%1\""_s.arg(name));
     return Severity::Error;
 }
 
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
     if (element.tagName() != "error"_L1)
-        xml.refuse(element, u"unknown element <%1>"_s.arg(element.tagName()));
+        xml.recordError(element, u"unknown element <%1>"_s.arg(element.tagName()));
     xml.checkAttributes(element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
                         {u"severity"_s, u"logger"_s, u"also"_s, u"until-started"_s});
     xml.checkEmpty(element);
@@ -41,7 +41,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .also = element.attribute(u"also"_s),
             .meaning = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
-            .isOfStart = xml.boolean(element, u"until-started"_s)};
+            .isOfStart = xml.readBoolAttribute(element, u"until-started"_s)};
 }
 
 QList<KnownError> loadBuiltInErrors()

@@ -64,7 +64,7 @@ void sparkAddress(const VerdictInput &c)
     if (isAnalyzer(c) && isIpv4(address) && isIpv4(c.node().ip) && address != c.node().ip)
         c.add(c.facts().sparkMaster.place,
               Text::tr("Spark uses the address %1 instead of %2").arg(address, c.node().ip),
-              c.profile.traits.sparkMaster == "carbon"_L1
+              c.profile.traits.embeddedSparkMasterValue == "carbon"_L1
                   ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
                         .arg(c.node().ip)
                   : Text::tr("Remove the network interface that was added last, such as docker0"));

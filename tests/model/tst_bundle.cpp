@@ -285,7 +285,7 @@ private slots:
         const ClusterPlan plan = samplePlan(pattern, product);
         const ProductProfile &profile = *profileById(product);
         const QString readme = nodeReadme(profile, plan, plan.nodes.first(), {}, {});
-        QVERIFY(readme.contains(startLine(profile, plan.nodes.first(), false)));
+        QVERIFY(readme.contains(startCommandLine(profile, plan.nodes.first(), false)));
         QCOMPARE(readme.contains(u"change `NODE_PARAMS` in `bin/wso2server.sh`"_s), tells);
     }
 

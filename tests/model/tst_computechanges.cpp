@@ -164,16 +164,16 @@ private slots:
         const QString launcher = u"bin/wso2server.sh"_s;
         const Result<NodeChanges> with = changesOf(plan, u"dashboard"_s, *samplePack());
         QVERIFY_OK(with);
-        QVERIFY(with->flagsInLauncher);
+        QVERIFY(with->launcherHasRoleFlags);
         QVERIFY(fileOf(*with, launcher) != nullptr);
         const Result<NodeChanges> without =
             changesOf(plan, u"dashboard"_s, ChangedPack({{launcher, std::nullopt}}));
         QVERIFY_OK(without);
-        QVERIFY(!without->flagsInLauncher);
+        QVERIFY(!without->launcherHasRoleFlags);
         QCOMPARE(without->notes.size(), 1);
         const Result<NodeChanges> receiver = changesOf(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(receiver);
-        QVERIFY(!receiver->flagsInLauncher);
+        QVERIFY(!receiver->launcherHasRoleFlags);
         QVERIFY(fileOf(*receiver, launcher) == nullptr);
     }
 
@@ -193,7 +193,7 @@ private slots:
             changes->notes.first().contains(
                 u"set on the node: -Dcarbon.das.symlink.config.dir.path=/home/das_symlink/conf, "_s),
             qPrintable(changes->notes.first()));
-        QVERIFY(!changes->flagsInLauncher);
+        QVERIFY(!changes->launcherHasRoleFlags);
     }
 
     void bad_file_is_refused_with_its_name_data()

@@ -42,7 +42,7 @@ void everywhere(InMemoryHomes &homes, const QString &conf, const QString &patter
 void addSource(InMemoryHomes &homes, const QString &conf, const QString &database,
                const QString &name)
 {
-    const QString registry = homes.opened.profile->traits.registryDataSource;
+    const QString registry = homes.opened.profile->traits.registryDatasourceName;
     for (qsizetype node = 0; node < homes.edited.size(); ++node) {
         const QString path = conf + kMaster;
         QString text = QString::fromLatin1(homes.bytes(node, path));
@@ -248,9 +248,11 @@ const QList<Shape> &shapes()
          [](InMemoryHomes &homes, const QString &conf) {
              const ProductTraits &traits = homes.opened.profile->traits;
              for (const QString &file : {kMaster, u"user-mgt.xml"_s})
-                 homes.replaceOnAllNodes(conf + file, traits.userDataSource, u"SHARED_USERS"_s);
+                 homes.replaceOnAllNodes(conf + file, traits.userStoreDatasourceName,
+                                         u"SHARED_USERS"_s);
              for (const QString &file : {kMaster, u"registry.xml"_s})
-                 homes.replaceOnAllNodes(conf + file, traits.registryDataSource, u"SHARED_REG"_s);
+                 homes.replaceOnAllNodes(conf + file, traits.registryDatasourceName,
+                                         u"SHARED_REG"_s);
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"govregistry"_s,
                                      u"sharedregistry"_s);
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"(<id>|<instanceId>)gov<"_s,

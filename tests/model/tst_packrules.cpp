@@ -281,15 +281,15 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
         const QString svnKit = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
         const QString trilead = u"/trilead-ssh2-1.0.0-build215.jar"_s;
         const PackSurvey right = FakePack({{profile.driverFolder + driver, "j"},
-                                           {profile.bundleFolder + svnKit, "j"},
+                                           {profile.osgiBundleFolder + svnKit, "j"},
                                            {profile.driverFolder + trilead, "j"}})
                                      .survey(profile.id);
         QCOMPARE(u'/' + right.driverJarByDatabaseType.value(u"mysql"_s), driver);
         QVERIFY(missingSvnJars(right.installedJarNames).isEmpty());
         const PackSurvey wrong =
-            FakePack({{profile.bundleFolder + driver, "j"},
-                      {profile.bundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
-                      {profile.bundleFolder + trilead, "j"},
+            FakePack({{profile.osgiBundleFolder + driver, "j"},
+                      {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
+                      {profile.osgiBundleFolder + trilead, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .survey(profile.id);
         QCOMPARE(wrong.driverJarByDatabaseType.value(u"mysql"_s) +

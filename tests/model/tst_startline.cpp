@@ -109,7 +109,8 @@ private slots:
         const ProductProfile &profile = *profileById(product);
         NodePlan node = nodeWith(u"n"_s, roles);
         node.ip.clear(); // of which Spark is told
-        const QStringList line = startLine(profile, node, false).split(u' ', Qt::SkipEmptyParts);
+        const QStringList line =
+            startCommandLine(profile, node, false).split(u' ', Qt::SkipEmptyParts);
         QCOMPARE(line.mid(0, 2), (QStringList{u"sh"_s, profile.launcher}));
         // The options come before "start"; the order of the flags behind it does not matter.
         const auto sorted = [](QStringList list) {
@@ -126,19 +127,20 @@ private slots:
     {
         NodePlan node = nodeWith(u"a"_s, kAnalyzer);
         node.ip = u"192.0.2.7"_s;
-        QCOMPARE(startLine(*profileById(u"wso2das-3.1.0"_s), node, false),
+        QCOMPARE(startCommandLine(*profileById(u"wso2das-3.1.0"_s), node, false),
                  u"env SPARK_LOCAL_IP=192.0.2.7 sh bin/wso2server.sh -analyzerNode start"_s);
-        QCOMPARE(startLine(*profileById(u"wso2das-3.0.1"_s), node, false),
+        QCOMPARE(startCommandLine(*profileById(u"wso2das-3.0.1"_s), node, false),
                  u"sh bin/wso2server.sh -analyzerNode start"_s);
         node.roles = kReceiver;
-        QCOMPARE(startLine(*profileById(u"wso2das-3.1.0"_s), node, false),
+        QCOMPARE(startCommandLine(*profileById(u"wso2das-3.1.0"_s), node, false),
                  u"sh bin/wso2server.sh -receiverNode start"_s);
     }
 
     void flags_in_the_launcher_are_omitted_from_the_command()
     {
-        QCOMPARE(startLine(*profileById(u"wso2das-3.0.0"_s), nodeWith(u"d"_s, kDashboard), true),
-                 u"sh bin/wso2server.sh start"_s);
+        QCOMPARE(
+            startCommandLine(*profileById(u"wso2das-3.0.0"_s), nodeWith(u"d"_s, kDashboard), true),
+            u"sh bin/wso2server.sh start"_s);
     }
 
     void task_server_count_follows_the_node_roles_data()

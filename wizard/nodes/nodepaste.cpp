@@ -77,13 +77,14 @@ PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, 
         return {NodeColumn::Address};
     if (allColumnCellsMatch([](const QString &cell) { return parseRoles(cell).has_value(); }))
         return {.isRoleList = true};
-    if (allColumnCellsMatch(
-            [](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
+    if (allColumnCellsMatch([](const QString &cell) {
+            return cell.toInt() > 1023 && isValidPortNumber(cell.toInt());
+        }))
         return {NodeColumn::Port};
     if (allColumnCellsMatch(looksLikeYesOrNo) && !unusedRoleColumns.isEmpty())
         return {unusedRoleColumns.takeFirst()};
     if (allColumnCellsMatch(
-            [](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
+            [](const QString &cell) { return isValidPortNumber(cell.toInt()) || cell == "0"_L1; }))
         return {NodeColumn::PortOffset};
     if (allColumnCellsMatch(isAbsolutePath))
         return {NodeColumn::Home};

@@ -39,7 +39,7 @@ QList<ProbeTask> databaseTasks(const ProbeInput &input)
     for (const ProbeInput &serverInput :
          splitInputByServer(input, FailoverHostSelection::AllHosts)) {
         const DatabaseConnection &server = serverInput.plan.connection();
-        if (server.host.isEmpty() || !isPort(server.port))
+        if (server.host.isEmpty() || !isValidPortNumber(server.port))
             continue;
         const DatabaseClient client = databaseClientFor(*server.type);
         QList<ProbeCheck> checks = databaseChecks();

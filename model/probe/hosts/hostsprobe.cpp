@@ -305,7 +305,7 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
                               .arg(node.id, QString::number(pid), formatPortList(occupiedPorts)),
                           Text::tr("Stop it before its files are replaced"), facts);
     const bool isRequiredPortTaken = std::ranges::any_of(
-        occupiedPorts, [](const EffectivePort &port) { return port.audience != "none"_L1; });
+        occupiedPorts, [](const EffectivePort &port) { return port.peerKind != "none"_L1; });
     run.report(
         kPortsCheckId, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")

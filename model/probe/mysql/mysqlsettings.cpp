@@ -142,7 +142,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                           !server.isVariableOn(u"innodb_large_prefix"_s)
                                       ? u"1071"_s
                                       : u"1709"_s);
-    if (!productProfileOrDefault(input).traits.hasStrictMySqlScript)
+    if (!productProfileOrDefault(input).traits.hasMySqlStrictModeScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
                                .arg(database.name, characterSet),
@@ -266,7 +266,7 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
     if (usersDatabase.isEmpty() || productProfileOrDefault(input).id.isEmpty())
         return {};
     if (!characterSet.startsWith("utf8"_L1))
-        return productProfileOrDefault(input).traits.hasStrictMySqlScript &&
+        return productProfileOrDefault(input).traits.hasMySqlStrictModeScript &&
                        server.supportsLongKeys()
                    ? Text::tr("User names can contain only Latin letters. To change this before it "
                               "has tables: ALTER DATABASE %1 CHARACTER SET utf8")

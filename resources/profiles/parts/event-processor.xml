@@ -1,6 +1,7 @@
 <!-- Selects the event processor's mode in event-processor.xml. The two receiver nodes get
-     high-availability (HA) mode. Other nodes keep single-node mode, or keep only displaying events
-     (facts: event processing, modes). A cluster that uses Apache Storm is left unchanged. -->
+     high-availability (HA) mode. Other nodes stay in single-node mode or remain presenters, which
+     display events without processing them (facts: event processing, modes). A cluster that uses
+     Apache Storm is left unchanged. -->
 <part>
     <file path="${product.configuration}/event-processor.xml" kind="xml" when="!node.usesStorm">
         <set id="ha.modeOff" at="/eventProcessorConfiguration/mode[@name='${item.name}']/@enable" value="false"

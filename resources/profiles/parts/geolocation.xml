@@ -1,5 +1,6 @@
-<!-- Configures the database that maps IP addresses to locations (facts: clients, places). The nodes
-     keep the original H2 file unless the plan names a database. -->
+<!-- Configures the geolocation database, which maps IP addresses to locations
+     (facts: clients, places). Unless the plan names such a database, each node keeps the embedded
+     H2 database from the product pack. -->
 <part>
     <file path="${product.configuration}/datasources/geolocation-datasources.xml" kind="xml" when="geolocation.isPlanned" optional="true">
         <set id="geolocationDb.url" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/url"

@@ -1,9 +1,10 @@
-<!-- Corrects faulty SQL statements that WSO2 ships for SQL Server and PostgreSQL
-     (facts: databases, sql server; databases, postgresql). For example, the PostgreSQL merge
-     statement is invalid in product versions without the record store EVENT_STORE_WO. Versions that
-     do not contain a faulty statement are left unchanged. -->
+<!-- Corrects faulty SQL statements that WSO2 ships for SQL Server and PostgreSQL, such as the
+     invalid PostgreSQL merge statement of older versions
+     (facts: databases, sql server; databases, postgresql). Versions that do not contain a faulty
+     statement are left unchanged. -->
 <part>
-    <!-- SQL Server allows one clustered index per table, and the primary key already uses it. -->
+    <!-- Creates the additional indexes as non-clustered, because SQL Server allows only one
+         clustered index per table. -->
     <file path="${product.configuration}/analytics/rdbms-config.xml" kind="xml" when="spark.comesToSqlServer" optional="true">
         <set id="sqlServer.timeIndex" value="CREATE INDEX {{TABLE_NAME}}_TIMESTAMP ON {{TABLE_NAME}} (timestamp)"
              at="/rdbms-configuration/database[@name='Microsoft SQL Server']/recordTableInitQueries/query[.='CREATE CLUSTERED INDEX {{TABLE_NAME}}_TIMESTAMP ON {{TABLE_NAME}} (timestamp)']"

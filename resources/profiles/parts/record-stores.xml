@@ -1,7 +1,7 @@
 <!-- Configures the record stores, which are the databases for events and processed data. Each store
      needs a datasource and an entry in analytics-config.xml, and must be reachable for the server
-     to start (facts: event store, stores). Switching a store to HBase keeps its `category`
-     property, because HBase ignores it. -->
+     to start (facts: event store, stores). When a store switches to HBase, its `category` property
+     need not be removed, because the HBase store ignores it. -->
 <part>
     <file path="${product.configuration}/datasources/analytics-datasources.xml" kind="xml">
         <set id="processedDb.url" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/url"

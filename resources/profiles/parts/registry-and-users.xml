@@ -2,8 +2,8 @@
      store. Existing datasources are edited rather than added again, because a duplicate name is a
      fatal error (facts: files, datasource files). -->
 <part>
-    <!-- Keep validationInterval shorter than a MySQL restart, so that the connection pool detects
-         broken connections before it reuses them. -->
+    <!-- validationInterval must be shorter than the time that MySQL takes to restart. Otherwise the
+         connection pool could reuse a broken connection without testing it. -->
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml">
         <set id="carbonDb.user" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/username"
              value="${local.user}" when="local.isPlanned" why="The user of the database"/>

@@ -1,9 +1,10 @@
 <!-- Moves the datasource and Subversion passwords to WSO2's Secure Vault
-     (facts: vault, secure vault). Each password needs three entries: an alias in its configuration
-     file, the location of that alias in cipher-tool.properties, and its value in
-     cipher-text.properties, which ciphertool.sh later encrypts. Passwords of the analytics
-     datasources are moved only if Spark's executors can read the vault. Existing aliases are kept,
-     and nothing is added to a vault that is already encrypted. -->
+     (facts: vault, secure vault). Each password needs three entries:
+     1. an alias in its configuration file,
+     2. the location of that alias in cipher-tool.properties,
+     3. its value in cipher-text.properties, which ciphertool.sh later encrypts.
+     On analyzers, the analytics passwords are moved only if Spark's executors can read the vault.
+     Existing aliases are kept, and nothing is added to a vault that is already encrypted. -->
 <part>
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml" when="vault.isOn">
         <set id="vault.master.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"

@@ -29,8 +29,8 @@
         <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
                    after="/Server/HostName" why="Host name of the management console" stock=""/>
     </file>
-    <!-- A -DportOffset option in the launcher overrides the port offset in carbon.xml
-         (facts: ports, port offset). -->
+    <!-- Updates an existing -DportOffset option in the start script, because that option overrides
+         the port offset in carbon.xml (facts: ports, port offset). -->
     <file path="${product.launcher}" kind="shell" when="node.hasOffsetOption" optional="true">
         <java-option id="launcher.offset" at="-DportOffset" value="${node.portOffset}" why="Port offset, for several nodes on one host"/>
     </file>

@@ -1,6 +1,7 @@
 <!-- Spark needs the same installation path on every node, which a symbolic link provides. These
      environment variables make Enterprise Integrator 6.2.0 and 6.3.0 use that link. They are set in
-     the start script, because it overrides load-spark-env-vars.sh (facts: spark, link options). -->
+     the start script, whose values override those in load-spark-env-vars.sh
+     (facts: spark, link options). -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <set id="launcher.link.configuration" at="export CARBON_CONFIG_DIR_PATH" value="${spark.symbolicLink}/conf"
