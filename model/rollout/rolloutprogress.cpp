@@ -87,7 +87,7 @@ void explainByLog(NodeProgress &node)
         node.said = found->known->translatedMeaning();
         node.remedy = found->known->translatedFix();
     } else if (!facts.waitingTasks.isEmpty()) { // it got past the errors before that
-        const Issue held = startupWaitsForPeers(facts);
+        const Issue held = waitsForTaskServers(facts);
         node.said = held.message;
         node.remedy = held.fix.label;
     } else if (facts.others.count > 0) {

@@ -43,7 +43,7 @@ void notStarted(const VerdictInput &c)
     if (!c.facts().run.isKnown() || c.facts().started.isKnown() || c.facts().stopped.isKnown())
         return;
     if (!c.facts().waitingTasks.isEmpty()) {
-        const Issue held = startupWaitsForPeers(c.facts());
+        const Issue held = waitsForTaskServers(c.facts());
         return c.add(held.place, held.message, held.fix.label);
     }
     if (c.facts().waitsFor.isKnown())
@@ -257,7 +257,7 @@ constexpr Check kMemberChecks[] = {
 
 } // namespace
 
-Issue startupWaitsForPeers(const LogFacts &facts)
+Issue waitsForTaskServers(const LogFacts &facts)
 {
     const LogFact &waiting = facts.waitingTasks.first();
     return {.id = {},

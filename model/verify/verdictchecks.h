@@ -53,7 +53,7 @@ std::span<const Check> memberChecks();
 std::span<const Check> roleChecks();
 
 /// Of a start whose `waitingTasks` is not empty (facts: clustering, task servers).
-Issue startupWaitsForPeers(const LogFacts &facts);
+Issue waitsForTaskServers(const LogFacts &facts);
 
 /// What to do where a file may differ from the plan.
 QString diffHint();
