@@ -17,7 +17,7 @@ namespace {
 QStringList passwordNamesToCreateDatabases(const ClusterPlan &plan)
 {
     QStringList passwordNames = databasePasswordNames(plan);
-    for (const ClusterPlan &serverPlan : serversNeedingAdministrator(plan))
+    for (const ClusterPlan &serverPlan : serverPlansNeedingAdministrator(plan))
         passwordNames.removeOne(passwordName(plan, serverPlan.connection()));
     return passwordNames;
 }
@@ -38,7 +38,7 @@ void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &prep
                                : u"there    "_s) +
                           database.name);
     }
-    for (const QString &name : preparedDatabases.initialized)
+    for (const QString &name : preparedDatabases.databasesWithNewTables)
         context.print(u"tables   "_s + name);
 }
 
@@ -46,7 +46,7 @@ void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &prep
 /// cannot create the databases itself.
 void printSqlForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
-    for (const ClusterPlan &serverPlan : serversNeedingAdministrator(work.plan)) {
+    for (const ClusterPlan &serverPlan : serverPlansNeedingAdministrator(work.plan)) {
         const DatabaseConnection &connection = serverPlan.connection();
         const QString file = databasesFile(work.plan, connection);
         context.printMessage(

@@ -54,7 +54,7 @@ Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
     QStringList names;
     for (const QString &listedName : commaSeparatedNames.split(u',', Qt::SkipEmptyParts)) {
         const QString trimmedName = listedName.trimmed();
-        const QString name = trimmedName == "mysql"_L1 ? QString(kDatabaseProbe) : trimmedName;
+        const QString name = trimmedName == "mysql"_L1 ? QString(kDatabaseProbeName) : trimmedName;
         if (!validProbeNames.contains(name))
             return fail(Text::tr("--only: unknown test %1; use %2")
                             .arg(name, validProbeNames.join(", "_L1)));
@@ -81,7 +81,7 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
     const auto isProbeSelected = [&selectedProbeNames](const QString &name) {
         return selectedProbeNames.isEmpty() || selectedProbeNames.contains(name);
     };
-    if (isProbeSelected(kDatabaseProbe))
+    if (isProbeSelected(kDatabaseProbeName))
         passwordNames.append(databasePasswordNames(plan));
     if (isProbeSelected(u"svn"_s) && plan.deploymentSync.kind == SyncKind::Svn)
         passwordNames.append(u"svn.password"_s);

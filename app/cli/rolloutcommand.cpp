@@ -203,7 +203,7 @@ void runRollout(CommandContext &context)
     const auto run = [&] {
         return rollout(*work, kind, access, tell,
                        context.hasFlag(u"--no-databases"_s) ? RolloutPreparation()
-                                                            : databasePreparation(*work));
+                                                            : databasePreparationStep(*work));
     };
     const std::optional<Result<RolloutEnd>> asked = runAsked(run, access, context);
     if (!asked)

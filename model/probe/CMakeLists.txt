@@ -63,13 +63,13 @@ target_link_libraries(das_probe PUBLIC das_model PRIVATE das_options das_wire da
 target_precompile_headers(das_probe PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
 
-# Helper programs such as das-sql are installed in libexec. The build tree mirrors that layout, so one relative path works in both.
+# Helper programs such as das-sql are installed in libexec. The build tree mirrors that layout, so the path from das-setup to its helpers is the same in both.
 set(helper_install_dir ${CMAKE_INSTALL_LIBEXECDIR}/das-setup)
 file(RELATIVE_PATH helper_relative_dir ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBEXECDIR}/das-setup)
 cmake_path(SET helper_build_dir NORMALIZE ${PROJECT_BINARY_DIR}/app/${helper_relative_dir})
 set_source_files_properties(helperpath.cpp PROPERTIES COMPILE_DEFINITIONS DAS_HELPER_FOLDER="${helper_relative_dir}")
 
-# Runs Qt's SQL drivers in a separate process, which can be ended when a driver blocks.
+# das-sql runs the Qt SQL drivers in a separate process, so that DAS Setup can kill the process if a driver hangs.
 add_executable(das-sql sql/sqlmain.cpp)
 target_include_directories(das-sql PRIVATE ..)
 target_link_libraries(das-sql PRIVATE Qt6::Sql das_options)
@@ -77,7 +77,7 @@ set_target_properties(das-sql PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${helper_build
 add_dependencies(das_probe das-sql)
 install(TARGETS das-sql DESTINATION ${helper_install_dir} COMPONENT das-setup)
 
-# This Java class tests the plan's JDBC driver. If no JDK is installed at build time, the programs omit that test.
+# The Java helper DasSetupJdbc tests the JDBC driver of the plan. Without a JDK at build time, DAS Setup omits that test.
 find_package(Java 1.8 QUIET COMPONENTS Development)
 if(Java_FOUND)
     add_custom_command(OUTPUT ${helper_build_dir}/DasSetupJdbc.class DEPENDS jdbc/DasSetupJdbc.java

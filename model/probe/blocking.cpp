@@ -49,14 +49,14 @@ Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
 void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function)
 {
     std::atomic<qsizetype> nextIndex = 0;
-    const auto callForRemainingIndexes = [&] {
+    const auto workerLoop = [&] {
         for (qsizetype i = nextIndex++; i < count; i = nextIndex++)
             function(i);
     };
     std::vector<std::thread> threads;
     for (qsizetype i = 1; i < std::min(count, kMaxParallelCalls); ++i)
-        threads.emplace_back(callForRemainingIndexes);
-    callForRemainingIndexes();
+        threads.emplace_back(workerLoop);
+    workerLoop();
     for (std::thread &thread : threads)
         thread.join();
 }

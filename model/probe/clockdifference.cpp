@@ -10,26 +10,27 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kToleratedClockSkewMs = 1000;
-constexpr qint64 kHarmfulClockSkewMs = 30'000;
+constexpr qint64 kToleratedClockDifferenceMs = 1000;
+constexpr qint64 kHarmfulClockDifferenceMs = 30'000;
 
 } // namespace
 
 CheckResult checkClockDifference(const QString &server, const QDateTime &serverTime,
                                  const QDateTime &localTime,
-                                 std::chrono::milliseconds serverTimeResolution)
+                                 std::chrono::milliseconds serverTimePrecision)
 {
     // The server rounds its time down, for example to whole seconds. The true clock difference
     // therefore lies between a minimum and a maximum, and the value closest to zero is reported.
-    const qint64 minClockDifferenceMs = localTime.msecsTo(serverTime);
-    const qint64 maxClockDifferenceMs = minClockDifferenceMs + serverTimeResolution.count();
-    const qint64 clockDifferenceMs =
-        minClockDifferenceMs > 0 ? minClockDifferenceMs : std::min<qint64>(0, maxClockDifferenceMs);
+    const qint64 differenceLowerBoundMs = localTime.msecsTo(serverTime);
+    const qint64 differenceUpperBoundMs = differenceLowerBoundMs + serverTimePrecision.count();
+    const qint64 clockDifferenceMs = differenceLowerBoundMs > 0
+                                         ? differenceLowerBoundMs
+                                         : std::min<qint64>(0, differenceUpperBoundMs);
     CheckResult result;
     result.facts.insert(u"differenceMs"_s, clockDifferenceMs);
     const QString differenceText =
         formatSeconds(std::chrono::milliseconds(std::abs(clockDifferenceMs)));
-    if (std::abs(clockDifferenceMs) <= kToleratedClockSkewMs) {
+    if (std::abs(clockDifferenceMs) <= kToleratedClockDifferenceMs) {
         result.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
         return result;
     }
@@ -39,7 +40,7 @@ CheckResult checkClockDifference(const QString &server, const QDateTime &serverT
             ? Text::tr("The clock of %1 is %2 ahead of this computer's").arg(server, differenceText)
             : Text::tr("The clock of %1 is %2 behind this computer's").arg(server, differenceText);
     result.hint =
-        std::abs(clockDifferenceMs) <= kHarmfulClockSkewMs
+        std::abs(clockDifferenceMs) <= kHarmfulClockDifferenceMs
             ? Text::tr("Synchronize the clocks of all hosts (NTP)")
             : Text::tr("Synchronize the clocks of all hosts (NTP) before the first start. "
                        "Otherwise HBase rejects region servers, and events get wrong times");

@@ -5,7 +5,7 @@
 
 namespace das {
 
-QString helperPath(const QString &fileName)
+QString helperProgramPath(const QString &fileName)
 {
     return QDir::cleanPath(QCoreApplication::applicationDirPath() + u'/' +
                            QStringLiteral(DAS_HELPER_FOLDER) + u'/' + fileName);

@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// Returns the absolute path of a file in the private folder of DAS Setup, such as
+/// Returns the absolute path of a helper program that is installed with DAS Setup, such as
 /// /usr/libexec/das-setup/das-sql. Does not check that the file exists.
-QString helperPath(const QString &fileName);
+QString helperProgramPath(const QString &fileName);
 
 } // namespace das

@@ -66,7 +66,7 @@ Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run
     return hostInfo->hostName() == address ? QString() : hostInfo->hostName();
 }
 
-Result<QString> addressOf(const QString &host, const ProbeRun &run)
+Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &run)
 {
     const QString plannedAddressOrName = run.task().hosts.value(host, host);
     const QHostAddress address(plannedAddressOrName);

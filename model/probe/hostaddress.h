@@ -19,7 +19,7 @@ Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run
 
 /// Returns the IPv4 address that the nodes will use for `host`. An address given in the plan takes
 /// precedence over a DNS lookup. Fails on a timeout or if the host has no IPv4 address.
-Result<QString> addressOf(const QString &host, const ProbeRun &run);
+Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &run);
 
 /// Returns "host:port", with brackets around an IPv6 address.
 QString formatHostAndPort(const QString &host, int port);

@@ -10,12 +10,12 @@ namespace das {
 
 namespace {
 
-/// Reads the SQL scripts that create the tables from the product pack (the DAS zip file). Fails if
+/// Reads the table creation scripts (SQL) that ship in the product pack, the DAS zip file. Fails if
 /// the pack cannot be read.
 Result<TableScriptsByPath> readTableScripts(const ClusterWork &work)
 {
-    // A plan without a product pack describes nodes that are already installed. Their tables exist,
-    // so no SQL scripts are needed.
+    // `work.source` is the product pack. Without a pack, the nodes are already installed and their
+    // tables exist, so no SQL scripts are needed.
     if (work.source.isEmpty())
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOf(*work.profile, work.source);
@@ -43,7 +43,7 @@ Result<TableScriptsByPath> readTableScripts(const ClusterWork &work)
 
 } // namespace
 
-QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan)
+QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan)
 {
     QList<ClusterPlan> servers;
     for (const DatabaseServer &server : databaseServers(plan)) {
@@ -65,28 +65,28 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const Cancel
     if (!createdDatabases)
         return tl::unexpected(createdDatabases.error());
     return createMissingTables(input, *scripts, isCancelled)
-        .map([&createdDatabases](const QStringList &initialized) {
-            return PreparedDatabases{*createdDatabases, initialized};
+        .map([&createdDatabases](const QStringList &databasesWithNewTables) {
+            return PreparedDatabases{*createdDatabases, databasesWithNewTables};
         });
 }
 
-RolloutPreparation databasePreparation(const ClusterWork &work)
+RolloutPreparation databasePreparationStep(const ClusterWork &work)
 {
     return [work](const CancelCheck &isCancelled) -> Result<QString> {
         const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);
         if (!preparationResult)
             return tl::unexpected(preparationResult.error());
-        if (const QList<ClusterPlan> manuallyPreparedServers =
-                serversNeedingAdministrator(work.plan);
-            !manuallyPreparedServers.isEmpty())
-            return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
-                                 "the bundles. Then deploy again without creating databases")
-                            .arg(manuallyPreparedServers.first().connection().type->title,
-                                 kDatabasesScript));
-        return preparationResult->initialized.isEmpty()
+        if (const QList<ClusterPlan> plansForAdministrator =
+                serverPlansNeedingAdministrator(work.plan);
+            !plansForAdministrator.isEmpty())
+            return fail(
+                Text::tr("An administrator must create the databases of %1, with %2 from "
+                         "the bundles. Then deploy again without creating databases")
+                    .arg(plansForAdministrator.first().connection().type->title, kDatabasesScript));
+        return preparationResult->databasesWithNewTables.isEmpty()
                    ? QString()
                    : Text::tr("created the tables of %n databases", nullptr,
-                              int(preparationResult->initialized.size()));
+                              int(preparationResult->databasesWithNewTables.size()));
     };
 }
 

@@ -10,12 +10,12 @@ struct PreparedDatabases {
     /// The names of the databases that were created.
     QStringList createdDatabases;
     /// The names of the databases in which tables were created.
-    QStringList initialized;
+    QStringList databasesWithNewTables;
 };
 
 /// Returns the database servers on which DAS Setup cannot create databases, so that an
 /// administrator must do it. Each list entry is a copy of the plan with only that one server.
-QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan);
+QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
 /// servers on which only an administrator can do this. Fails if the product's zip file cannot be
@@ -23,8 +23,8 @@ QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan);
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
                                            const CancelCheck &isCancelled = {});
 
-/// Returns a deployment step that creates the missing databases and tables. The step fails if that
-/// fails, or if some databases can only be created by an administrator.
-RolloutPreparation databasePreparation(const ClusterWork &work);
+/// Returns a deployment step that creates the missing databases and tables. The step fails if
+/// prepareDatabases() fails, or if some databases can only be created by an administrator.
+RolloutPreparation databasePreparationStep(const ClusterWork &work);
 
 } // namespace das

@@ -45,13 +45,13 @@ int ProbeRun::remainingMs() const
     return int(std::max<qint64>(0, m_timeBudget.count() - m_elapsedTimer.elapsed()));
 }
 
-bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitFor) const
+bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) const
 {
     // The wait is split into intervals of this length, so that a timeout or cancellation is noticed
     // promptly.
     constexpr int kPollIntervalMs = 50;
     while (const int timeLeftMs = remainingMs()) {
-        if (waitFor(std::min(kPollIntervalMs, timeLeftMs)))
+        if (waitOnce(std::min(kPollIntervalMs, timeLeftMs)))
             return true;
     }
     return false;
@@ -60,22 +60,22 @@ bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitFor) cons
 void ProbeRun::report(const QString &check, ProbeStatus status, const QString &summary,
                       const QString &hint, const QJsonObject &facts)
 {
-    const auto checkDefinition = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
-    Q_ASSERT(checkDefinition != m_task.checks.cend());
+    const auto declaredCheck = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
+    Q_ASSERT(declaredCheck != m_task.checks.cend());
     const qint64 elapsedMs = m_elapsedTimer.elapsed();
     const std::chrono::milliseconds duration(elapsedMs - m_elapsedMsAtLastReport);
     m_elapsedMsAtLastReport = elapsedMs;
     m_reportedCheckIds.append(check);
     if (m_onReport)
-        m_onReport({m_task.probe, check, checkDefinition->title, m_task.target, m_task.where,
-                    status, summary, hint, facts, duration});
+        m_onReport({m_task.probe, check, declaredCheck->title, m_task.target, m_task.where, status,
+                    summary, hint, facts, duration});
 }
 
 void ProbeRun::skipRemainingChecks(const QString &skipReason)
 {
-    const QStringList reportedCheckIds = m_reportedCheckIds;
+    const QStringList previouslyReportedIds = m_reportedCheckIds;
     for (const ProbeCheck &check : std::as_const(m_task.checks)) {
-        if (!reportedCheckIds.contains(check.id))
+        if (!previouslyReportedIds.contains(check.id))
             report(check.id, ProbeStatus::Skipped, skipReason);
     }
 }
@@ -89,7 +89,7 @@ void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeFault &faul
 
 QString ProbeRun::redacted(const QString &externalText) const
 {
-    constexpr qsizetype kMaxTextLength = 200;
+    constexpr qsizetype kMaxRedactedLength = 200;
     QString text = externalText;
     for (const QString &secret : m_task.secrets) {
         if (!secret.isEmpty())
@@ -102,7 +102,7 @@ QString ProbeRun::redacted(const QString &externalText) const
         },
         u' ');
     text = text.simplified();
-    return text.size() > kMaxTextLength ? text.first(kMaxTextLength - 1) + u'…' : text;
+    return text.size() > kMaxRedactedLength ? text.first(kMaxRedactedLength - 1) + u'…' : text;
 }
 
 QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
@@ -121,9 +121,9 @@ QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
     return hosts;
 }
 
-QString formatSeconds(std::chrono::milliseconds time)
+QString formatSeconds(std::chrono::milliseconds duration)
 {
-    return Text::tr("%1 s").arg(QLocale().toString(double(time.count()) / 1000, 'g', 3));
+    return Text::tr("%1 s").arg(QLocale().toString(double(duration.count()) / 1000, 'g', 3));
 }
 
 } // namespace das

@@ -29,7 +29,7 @@ enum class ProbeStatus : quint8 { Passed, Warned, Failed, Skipped };
 QString probeStatusName(ProbeStatus status);
 
 /// The name of the connection test for database servers of every type.
-inline constexpr QLatin1StringView kDatabaseProbe{"databases"};
+inline constexpr QLatin1StringView kDatabaseProbeName{"databases"};
 
 /// The result of one check of a connection test, ready for display. It never contains a password.
 struct ProbeReport {
@@ -50,6 +50,7 @@ struct ProbeReport {
     QString hint;
     /// Machine-readable details about the target, such as its version.
     QJsonObject facts;
+    /// The time that the check took.
     std::chrono::milliseconds duration{};
 };
 
@@ -94,7 +95,7 @@ struct ProbeTask {
     QMap<QString, QString> hosts;
     /// The passwords that ProbeRun::redacted() masks.
     QStringList secrets;
-    /// Performs the checks. Blocks until they are done or the time budget of the run expires.
+    /// The function that performs the checks. It blocks until they are done or the task times out.
     std::function<void(ProbeRun &)> run;
 };
 
@@ -113,7 +114,8 @@ struct Probe {
     QString name;
     /// The translated title, such as "HBase".
     QString title;
-    /// Returns one task per target. Returns none if the plan does not use or name the service.
+    /// Returns one task per server or host name to test. Returns an empty list if the plan does not
+    /// use the service or gives no address for it.
     QList<ProbeTask> (*tasks)(const ProbeInput &input) = nullptr;
 };
 
@@ -123,7 +125,8 @@ class ProbeRun {
 public:
     using ReportCallback = std::function<void(const ProbeReport &)>;
 
-    /// Starts the time budget. If `onReport` is empty, the reports are discarded.
+    /// Creates a run whose timeout starts counting now. If `onReport` is empty, the reports are
+    /// discarded.
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
              CancelCheck isCancelled = {});
 
@@ -137,13 +140,13 @@ public:
     /// cancelled.
     int remainingMs() const;
     bool isCancelled() const { return m_isCancelled && m_isCancelled(); }
-    /// Polls the callback until it returns true. Each call may block for up to `timeoutMs`. Returns
-    /// false if the connection test times out or is cancelled first.
-    bool waitUntil(const std::function<bool(int timeoutMs)> &waitFor) const;
+    /// Calls `waitOnce` repeatedly until it returns true. `waitOnce` may block for the `timeoutMs`
+    /// that it receives. Returns false if the connection test times out or is cancelled first.
+    bool waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) const;
     const ProbeTask &task() const { return m_task; }
 
-    /// Reports the result of the check with the ID `check`. Its duration is the time since the
-    /// previous report.
+    /// Reports the result of the check with the ID `check`. The time since the previous report is
+    /// recorded as the check's duration.
     void report(const QString &check, ProbeStatus status, const QString &summary,
                 const QString &hint = {}, const QJsonObject &facts = {});
     /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
@@ -171,6 +174,6 @@ private:
 QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan);
 
 /// Formats a duration in seconds for display, such as "1.5 s".
-QString formatSeconds(std::chrono::milliseconds time);
+QString formatSeconds(std::chrono::milliseconds duration);
 
 } // namespace das

@@ -15,8 +15,8 @@ Probe zooKeeperProbe();
 /// Returns the connection test for the HBase master and region servers that are registered in
 /// ZooKeeper.
 Probe hbaseProbe();
-/// Returns the connection test for the HDFS NameNode. Only DAS 3.0.0 stores its index data in HDFS
-/// (facts: event store, hdfs).
+/// Returns the connection test for the HDFS NameNode. The test matters only for DAS 3.0.0, the one
+/// version that stores its index data in HDFS (facts: event store, hdfs).
 Probe hdfsProbe();
 /// Returns the connection test that checks read and commit access to the plan's Subversion
 /// repository.
@@ -29,8 +29,8 @@ Probe hostsProbe();
 const QList<Probe> &probeCatalog();
 
 /// Returns the tasks of the connection tests named in `selectedProbeNames`, or of all tests if
-/// `selectedProbeNames` is empty. The HBase test always includes the ZooKeeper test, because it
-/// does not report ZooKeeper failures itself.
+/// `selectedProbeNames` is empty. Selecting the HBase test also selects the ZooKeeper test, because
+/// only the ZooKeeper test reports ZooKeeper failures.
 QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selectedProbeNames = {});
 
 } // namespace das

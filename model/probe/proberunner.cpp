@@ -8,8 +8,8 @@ namespace das {
 
 namespace {
 
-/// The pool is large because a hanging server blocks a thread for its whole time budget, and must
-/// not delay the other tasks. Tasks beyond this number are queued.
+/// The maximum number of tasks that run at once; further tasks are queued. The limit is high
+/// because a hanging server blocks a thread until the timeout, and must not delay other tasks.
 constexpr int kMaxProbeThreads = 128;
 
 } // namespace

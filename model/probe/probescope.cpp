@@ -9,8 +9,8 @@ namespace {
 
 /// Returns the IP addresses that the plan gives for the hosts mentioned in `hostNamesOrUrls`. The
 /// result is keyed by host name.
-QMap<QString, QString> plannedAddressesUsedIn(const QStringList &hostNamesOrUrls,
-                                              const ClusterPlan &plan)
+QMap<QString, QString> plannedAddressesOfHosts(const QStringList &hostNamesOrUrls,
+                                               const ClusterPlan &plan)
 {
     const QString joinedHostsAndUrls = hostNamesOrUrls.join(u' ');
     QMap<QString, QString> addresses = plannedHostAddresses(plan);
@@ -28,32 +28,32 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     // Copies only the node settings that affect the database test: the node's own database, and
     // the node's roles, which determine the number of connections.
     for (const NodePlan &node : input.plan.nodes) {
-        NodePlan reducedNode;
-        reducedNode.id = node.id;
-        reducedNode.roles = node.roles;
-        reducedNode.database = node.database;
-        reducedNode.databaseUser = node.databaseUser;
-        reducedNode.databaseSchema = node.databaseSchema;
-        reducedNode.databaseUrl = node.databaseUrl;
-        scope.plan.nodes.append(reducedNode);
+        NodePlan nodeWithRelevantSettings;
+        nodeWithRelevantSettings.id = node.id;
+        nodeWithRelevantSettings.roles = node.roles;
+        nodeWithRelevantSettings.database = node.database;
+        nodeWithRelevantSettings.databaseUser = node.databaseUser;
+        nodeWithRelevantSettings.databaseSchema = node.databaseSchema;
+        nodeWithRelevantSettings.databaseUrl = node.databaseUrl;
+        scope.plan.nodes.append(nodeWithRelevantSettings);
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(input.plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections)
-        scope.addresses.insert(plannedAddressesUsedIn({connection.host}, input.plan));
+        scope.addresses.insert(plannedAddressesOfHosts({connection.host}, input.plan));
     return scope;
 }
 
-/// Returns the plan settings that affect the ZooKeeper, HBase and HDFS tests. All host entries are
-/// included, because these servers can redirect a client to any other host.
+/// Returns the plan settings that affect the ZooKeeper, HBase and HDFS tests. They include all of
+/// the plan's /etc/hosts entries, because these servers can redirect a client to any other host.
 ProbeScope hadoopTestScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     ProbeScope scope;
     scope.plan.eventStore = store;
     scope.plan.hosts = input.plan.hosts;
-    scope.addresses = plannedAddressesUsedIn(
+    scope.addresses = plannedAddressesOfHosts(
         store.zookeeperQuorum + QStringList{store.hbaseMaster, store.hdfs}, input.plan);
     return scope;
 }
@@ -68,12 +68,12 @@ ProbeScope svnTestScope(const ProbeInput &input)
     scope.plan.deploymentSync.appendTenantId = sync.appendTenantId;
     if (input.secrets.contains(kSvnPasswordName))
         scope.secrets.insert(kSvnPasswordName, input.secrets.value(kSvnPasswordName));
-    scope.addresses = plannedAddressesUsedIn({sync.url}, input.plan);
+    scope.addresses = plannedAddressesOfHosts({sync.url}, input.plan);
     return scope;
 }
 
-/// Returns the plan settings on which the host name test depends: all host names and ports, and the
-/// installation folders, in which the test looks for running nodes.
+/// Returns the plan settings that affect the "hosts" connection test: all host names and ports, and
+/// the installation folders, in which the test looks for running nodes.
 ProbeScope hostsTestScope(const ProbeInput &input)
 {
     ProbeScope scope;
@@ -104,7 +104,7 @@ ProbeScope hostsTestScope(const ProbeInput &input)
 ProbeScope probeScope(const QString &probe, const ProbeInput &input)
 {
     ProbeScope scope{input.plan, input.secrets, {}};
-    if (probe == kDatabaseProbe)
+    if (probe == kDatabaseProbeName)
         scope = databaseTestScope(input);
     else if (probe == "zookeeper"_L1 || probe == "hbase"_L1 || probe == "hdfs"_L1)
         scope = hadoopTestScope(input);
@@ -119,7 +119,7 @@ ProbeScope probeScope(const QString &probe, const ProbeInput &input)
 QString firstMissingPasswordName(const QString &probe, const ProbeInput &input)
 {
     QStringList requiredPasswordNames;
-    if (probe == kDatabaseProbe)
+    if (probe == kDatabaseProbeName)
         requiredPasswordNames = databasePasswordNames(input.plan);
     else if (probe == "svn"_L1 && input.plan.deploymentSync.kind == SyncKind::Svn)
         requiredPasswordNames.append(kSvnPasswordName);

@@ -34,10 +34,11 @@ SocketFailure toSocketFailure(QAbstractSocket::SocketError error)
     }
 }
 
-/// Returns true if a waitFor...() call merely timed out. UnknownSocketError also counts as a
-/// timeout, because Qt sets no error code when only TLS protocol data arrived. Qt 6.8 also sets no
-/// code on a busy computer.
-bool hasMerelyTimedOut(const QAbstractSocket &socket)
+/// Returns true if the last QAbstractSocket::waitFor...() call ended without a real socket error.
+///
+/// UnknownSocketError counts as a timeout because Qt sometimes sets no error code: when only TLS
+/// protocol data arrived, and in Qt 6.8 also when the computer is busy.
+bool isTimeoutError(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||
            socket.error() == QAbstractSocket::UnknownSocketError;
@@ -45,11 +46,11 @@ bool hasMerelyTimedOut(const QAbstractSocket &socket)
 
 } // namespace
 
-ProbeSocket::ProbeSocket(ProbeRun &run, QString host, int port, bool supportsTls)
+ProbeSocket::ProbeSocket(ProbeRun &run, QString host, int port, bool willUseTls)
     : m_run(run),
       m_host(std::move(host)),
       m_port(port),
-      m_socket(supportsTls ? std::make_unique<QSslSocket>() : std::make_unique<QTcpSocket>())
+      m_socket(willUseTls ? std::make_unique<QSslSocket>() : std::make_unique<QTcpSocket>())
 {
     m_socket->setProxy(QNetworkProxy::NoProxy);
     m_socket->setReadBufferSize(kReadBufferBytes);
@@ -59,7 +60,7 @@ ProbeSocket::~ProbeSocket() = default;
 
 bool ProbeSocket::connectToHost()
 {
-    const Result<QString> address = addressOf(m_host, m_run);
+    const Result<QString> address = plannedOrResolvedAddress(m_host, m_run);
     if (!address) {
         m_errorText = address.error().message;
         fail(SocketFailure::NoAddress);
@@ -116,10 +117,10 @@ bool ProbeSocket::write(const QByteArray &bytes)
 bool ProbeSocket::waitForBytes()
 {
     const auto hasBytes = [this] { return m_socket->bytesAvailable() > 0; };
-    const auto waitFor = [&](int timeoutMs) {
+    const auto waitOnce = [&](int timeoutMs) {
         return m_socket->waitForReadyRead(timeoutMs) || hasBytes();
     };
-    if (!waitUntil(hasBytes, waitFor,
+    if (!waitUntil(hasBytes, waitOnce,
                    m_hasReceivedData ? SocketFailure::Slow : SocketFailure::Silent))
         return false;
     m_hasReceivedData = true;
@@ -127,19 +128,19 @@ bool ProbeSocket::waitForBytes()
 }
 
 bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
-                            const std::function<bool(int timeoutMs)> &waitFor,
+                            const std::function<bool(int timeoutMs)> &waitOnce,
                             SocketFailure timeoutFailure)
 {
-    bool hasFailed = false;
-    const bool finishedInTime = isDone() || m_run.waitUntil([&](int timeoutMs) {
-        hasFailed = !waitFor(timeoutMs) && !hasMerelyTimedOut(*m_socket);
-        return hasFailed || isDone();
+    bool hasSocketError = false;
+    const bool waitEndedInTime = isDone() || m_run.waitUntil([&](int timeoutMs) {
+        hasSocketError = !waitOnce(timeoutMs) && !isTimeoutError(*m_socket);
+        return hasSocketError || isDone();
     });
-    if (finishedInTime && !hasFailed)
+    if (waitEndedInTime && !hasSocketError)
         return true;
-    if (hasFailed)
+    if (hasSocketError)
         m_errorText = m_socket->errorString();
-    fail(hasFailed ? toSocketFailure(m_socket->error()) : timeoutFailure);
+    fail(hasSocketError ? toSocketFailure(m_socket->error()) : timeoutFailure);
     return false;
 }
 
@@ -185,11 +186,11 @@ void ProbeSocket::fail(SocketFailure failure)
     m_failure = m_run.isCancelled() ? SocketFailure::Cancelled : failure;
 }
 
-ProbeFault ProbeSocket::fault(const QString &protocol) const
+ProbeFault ProbeSocket::fault(const QString &expectedProtocol) const
 {
     const QString target = formatHostAndPort(m_host, m_port);
     const QString timeoutText = formatSeconds(m_run.budget());
-    const QString networkHint =
+    const QString unreachableHostHint =
         Text::tr("Check the address %1, the firewall, and whether the host is running")
             .arg(m_address);
     const QString serverLoadHint =
@@ -206,9 +207,10 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
             Text::tr(
                 "Check the port, and whether the server is running and listens on that address")};
     case SocketFailure::Filtered:
-        return {Text::tr("%1 did not respond within %2").arg(target, timeoutText), networkHint};
+        return {Text::tr("%1 did not respond within %2").arg(target, timeoutText),
+                unreachableHostHint};
     case SocketFailure::Unreachable:
-        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), networkHint};
+        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), unreachableHostHint};
     case SocketFailure::Silent:
         return {Text::tr("%1 accepts the connection, but does not respond within %2")
                     .arg(target, timeoutText),
@@ -218,7 +220,8 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
                 serverLoadHint};
     case SocketFailure::Closed:
         return {
-            Text::tr("%1 closes the connection before the %2 handshake").arg(target, protocol),
+            Text::tr("%1 closes the connection before the %2 handshake")
+                .arg(target, expectedProtocol),
             Text::tr(
                 "Check the port, and whether the server allows connections from this computer")};
     case SocketFailure::Cancelled:

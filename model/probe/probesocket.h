@@ -31,8 +31,8 @@ enum class SocketFailure : quint8 {
 /// call, failure() returns the error code and fault() returns the error message.
 class ProbeSocket {
 public:
-    /// `supportsTls` must be true if startTls() will be called.
-    ProbeSocket(ProbeRun &run, QString host, int port, bool supportsTls = false);
+    /// `willUseTls` must be true if startTls() will be called.
+    ProbeSocket(ProbeRun &run, QString host, int port, bool willUseTls = false);
     ~ProbeSocket();
     Q_DISABLE_COPY_MOVE(ProbeSocket)
 
@@ -57,18 +57,19 @@ public:
     bool hasBytes();
 
     SocketFailure failure() const { return m_failure; }
-    /// Returns the error message and hint for the last failed call. `protocol` is the name of the
-    /// expected protocol, such as "ZooKeeper".
-    ProbeFault fault(const QString &protocol) const;
+    /// Returns the error message and hint for the last failed call. `expectedProtocol` is the name
+    /// of the expected protocol, such as "ZooKeeper".
+    ProbeFault fault(const QString &expectedProtocol) const;
     /// Returns the IP address that the host name resolved to in connectToHost().
     QString address() const { return m_address; }
 
 private:
     bool waitForBytes();
-    /// Waits until the condition `isDone` is true, by repeatedly calling the blocking callback
-    /// `waitFor`. On a socket error or a timeout, records the failure and returns false.
+    /// Calls `waitOnce` repeatedly until `isDone` returns true. On a socket error or a timeout,
+    /// records the failure and returns false.
     bool waitUntil(const std::function<bool()> &isDone,
-                   const std::function<bool(int timeoutMs)> &waitFor, SocketFailure timeoutFailure);
+                   const std::function<bool(int timeoutMs)> &waitOnce,
+                   SocketFailure timeoutFailure);
     void fail(SocketFailure failure);
 
     ProbeRun &m_run;

@@ -33,19 +33,19 @@ QString hostWithoutPort(const QString &target)
 }
 
 /// One server or host name that a connection test has checked, with the reports of all its checks.
-struct TestedTarget {
-    QString probe;              ///< The ID of the connection test, such as "zookeeper".
+struct TargetReports {
+    QString probe;              ///< The name of the connection test, such as "zookeeper".
     QString target;             ///< The host name, with the port if the target is a server.
     QList<ProbeReport> reports; ///< Never empty.
 };
 
-QList<TestedTarget> groupByTarget(const QList<ProbeReport> &reports)
+QList<TargetReports> groupByTarget(const QList<ProbeReport> &reports)
 {
-    QList<TestedTarget> targets;
+    QList<TargetReports> targets;
     for (const ProbeReport &report : reports) {
         const auto existingTarget =
-            std::ranges::find_if(targets, [&report](const TestedTarget &tested) {
-                return tested.probe == report.probe && tested.target == report.target;
+            std::ranges::find_if(targets, [&report](const TargetReports &candidate) {
+                return candidate.probe == report.probe && candidate.target == report.target;
             });
         if (existingTarget != targets.end())
             existingTarget->reports.append(report);
@@ -58,11 +58,11 @@ QList<TestedTarget> groupByTarget(const QList<ProbeReport> &reports)
 /// Returns whether the tested server is unreachable: a check failed, and none passed or warned.
 bool isUnreachable(const QList<ProbeReport> &reports)
 {
-    const auto provesServerResponded = [](const ProbeReport &report) {
+    const auto isPassedOrWarned = [](const ProbeReport &report) {
         return report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned;
     };
     return worstStatus(reports) == ProbeStatus::Failed &&
-           std::ranges::none_of(reports, provesServerResponded);
+           std::ranges::none_of(reports, isPassedOrWarned);
 }
 
 /// Returns the numeric server version in the reports, such as "5.7.44" for "5.7.44-log". Skips
@@ -81,7 +81,7 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 }
 
 /// Updates the status icon of a diagram element if the test result is worse than the one shown. A
-/// successful DNS lookup is ignored, because it does not prove that the server is reachable.
+/// passed "hosts" test leaves the icon unchanged, because a DNS lookup does not contact the server.
 void applyReportToElement(ElementState &element, const ProbeReport &worstTargetReport)
 {
     const Mark mark = toDiagramMark(worstTargetReport.status);
@@ -94,14 +94,14 @@ void applyReportToElement(ElementState &element, const ProbeReport &worstTargetR
 
 /// Shows the ZooKeeper test results on the HBase box of the topology diagram. A failed ZooKeeper
 /// server is only a warning as long as a majority of the quorum works.
-void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &zooKeeperServers)
+void applyQuorumReports(TopologyState &state, const QList<TargetReports> &zooKeeperServers)
 {
-    const auto isDown = [](const TestedTarget &member) {
+    const auto hasFailedCheck = [](const TargetReports &member) {
         return worstStatus(member.reports) == ProbeStatus::Failed;
     };
-    const auto failedServerCount = std::ranges::count_if(zooKeeperServers, isDown);
+    const auto failedServerCount = std::ranges::count_if(zooKeeperServers, hasFailedCheck);
     ElementState &hbaseElement = state.elements[kHBaseBox];
-    for (const TestedTarget &member : zooKeeperServers) {
+    for (const TargetReports &member : zooKeeperServers) {
         ProbeReport worstTargetReport = *worstReport(member.reports);
         // Only problems are shown on the HBase box, because a working ZooKeeper server does not
         // prove that HBase works.
@@ -115,7 +115,7 @@ void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &zooKeep
     }
     const bool areAllUnreachable =
         !zooKeeperServers.isEmpty() &&
-        std::ranges::all_of(zooKeeperServers, isUnreachable, &TestedTarget::reports);
+        std::ranges::all_of(zooKeeperServers, isUnreachable, &TargetReports::reports);
     hbaseElement.reachable = hbaseElement.reachable && !areAllUnreachable;
 }
 
@@ -159,8 +159,8 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
                                 const QList<ProbeReport> &reports)
 {
     const QStringList nodeIds = nodeBoxIds(plan);
-    QList<TestedTarget> zooKeeperServers;
-    for (const TestedTarget &target : groupByTarget(reports)) {
+    QList<TargetReports> zooKeeperServers;
+    for (const TargetReports &target : groupByTarget(reports)) {
         const ProbeReport &worstTargetReport = *worstReport(target.reports);
         const QString id = diagramElementId(worstTargetReport, plan, nodeIds);
         if (id.isEmpty())

@@ -44,10 +44,10 @@ Relay::~Relay()
     m_thread->wait();
 }
 
-void Relay::close(std::chrono::milliseconds delay)
+void Relay::close(std::chrono::milliseconds gracePeriod)
 {
-    QMetaObject::invokeMethod(m_server, [this, delay] {
-        QTimer::singleShot(delay, m_server, [this] { m_thread->quit(); });
+    QMetaObject::invokeMethod(m_server, [this, gracePeriod] {
+        QTimer::singleShot(gracePeriod, m_server, [this] { m_thread->quit(); });
     });
 }
 
@@ -58,9 +58,9 @@ void configureRelaySocket(QTcpSocket &socket)
 }
 
 void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes,
-                       const std::function<QByteArray(const QByteArray &bytes)> &transform)
+                       const std::function<QByteArray(const QByteArray &bytes)> &rewriteBytes)
 {
-    const auto forwardAvailableBytes = [sender, receiver, transform,
+    const auto forwardAvailableBytes = [sender, receiver, rewriteBytes,
                                         bytesLeft = std::make_shared<qint64>(maxBytes)] {
         if (!sender->isOpen() || receiver->state() != QAbstractSocket::ConnectedState ||
             receiver->bytesToWrite() >= kMaxBufferedBytes)
@@ -70,14 +70,14 @@ void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes
         if (*bytesLeft < 0)
             receiver->abort();
         else
-            receiver->write(transform ? transform(bytes) : bytes);
+            receiver->write(rewriteBytes ? rewriteBytes(bytes) : bytes);
     };
     QObject::connect(sender, &QTcpSocket::readyRead, receiver, forwardAvailableBytes);
     QObject::connect(receiver, &QTcpSocket::bytesWritten, sender, forwardAvailableBytes);
-    QObject::connect(sender, &QTcpSocket::disconnected, receiver, [sender, receiver, transform] {
+    QObject::connect(sender, &QTcpSocket::disconnected, receiver, [sender, receiver, rewriteBytes] {
         if (sender->isOpen() && receiver->isOpen()) {
             const QByteArray unreadBytes = sender->readAll();
-            receiver->write(transform ? transform(unreadBytes) : unreadBytes);
+            receiver->write(rewriteBytes ? rewriteBytes(unreadBytes) : unreadBytes);
         }
         receiver->disconnectFromHost();
     });

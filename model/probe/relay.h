@@ -28,8 +28,8 @@ public:
 
     /// Returns the port on 127.0.0.1 on which the relay listens.
     int port() const { return m_port; }
-    /// Closes all connections after `delay`. May be called from any thread, but only once.
-    void close(std::chrono::milliseconds delay);
+    /// Closes all connections after `gracePeriod`. May be called from any thread, but only once.
+    void close(std::chrono::milliseconds gracePeriod);
 
 private:
     /// The listening socket, which lives in m_thread.
@@ -42,8 +42,8 @@ private:
 /// forwardSocketData().
 void configureRelaySocket(QTcpSocket &socket);
 /// Forwards data from `sender` to `receiver` until the sender disconnects. Aborts the receiver if
-/// more than `maxBytes` arrive. The optional `transform` callback can modify the forwarded data.
+/// more than `maxBytes` arrive. The optional `rewriteBytes` callback can modify the forwarded data.
 void forwardSocketData(QTcpSocket *sender, QTcpSocket *receiver, qint64 maxBytes,
-                       const std::function<QByteArray(const QByteArray &bytes)> &transform = {});
+                       const std::function<QByteArray(const QByteArray &bytes)> &rewriteBytes = {});
 
 } // namespace das

@@ -27,7 +27,7 @@ class TestHadoopRpc : public QObject {
 private slots:
     void greeting_has_the_hadoop_wire_format()
     {
-        const QByteArray greeting = hadoopGreeting(u"das"_s, "a.Protocol");
+        const QByteArray greeting = encodeHadoopHandshake(u"das"_s, "a.Protocol");
         QVERIFY(greeting.startsWith(QByteArray("hrpc\x09\0\0", 7)));
         QCOMPARE(qsizetype(greeting.at(10)), greeting.size() - 11); // the frame's size
         // The kind of call, the whole call in one packet, call -3, and 16 bytes of client.

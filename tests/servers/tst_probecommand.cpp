@@ -214,7 +214,7 @@ private slots:
         QVERIFY_OK(pack);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         const RolloutPreparation prepare =
-            databasePreparation({m_plan, {}, *pack, profileById(m_plan.product)});
+            databasePreparationStep({m_plan, {}, *pack, profileById(m_plan.product)});
         QVERIFY_ERROR(prepare([] { return false; }),
                       u"An administrator must create the databases of SQL Server"_s);
     }

@@ -478,7 +478,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     ConnectionTests &tests = ConnectionTests::of(screen.session);
     tests.setTaskFactory([found](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeProbeTask(
-            kDatabaseProbe, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+            kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, found}})};
     });
     QVERIFY(!screen.find<QAbstractButton>("createDatabasesButton")->isVisible());
@@ -503,7 +503,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     ConnectionTests &tests = ConnectionTests::of(screen.session);
     tests.setTaskFactory([](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeProbeTask(
-            kDatabaseProbe, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
+            kDatabaseProbeName, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
             {{u"Reachable"_s, ProbeStatus::Failed}, {u"Databases"_s, ProbeStatus::Skipped}})};
     });
     screen.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});

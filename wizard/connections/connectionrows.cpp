@@ -53,7 +53,7 @@ void setFixFromReport(ConnectionRow &row, const ProbeReport &report)
 {
     if (row.isOutdated || report.status == ProbeStatus::Passed)
         return;
-    if (report.probe == kDatabaseProbe && report.check == "databases"_L1) {
+    if (report.probe == kDatabaseProbeName && report.check == "databases"_L1) {
         row.databases = stringListFromReport(report, u"missing"_s);
         const QStringList uncreatableDatabases = stringListFromReport(report, u"notCreatable"_s);
         row.databases.removeIf([&uncreatableDatabases](const QString &name) {

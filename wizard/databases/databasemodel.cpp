@@ -194,7 +194,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     // separate connection. Add those connections to a copy of the plan to look up the result.
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
-    row.state = databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
+    row.state = databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
                                        planWithUrlConnections.connectionOf(testedDatabase),
                                        {databaseNameOf(planWithUrlConnections, testedDatabase)});
     return row;
@@ -219,10 +219,11 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         name = row.connection;
     else if (!localRegistry.isEmbedded)
         name = tr("one per node");
-    row.state = localRegistry.isEmbedded || names.isEmpty()
-                    ? noSetupNeededState()
-                    : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
-                                             connection, names);
+    row.state =
+        localRegistry.isEmbedded || names.isEmpty()
+            ? noSetupNeededState()
+            : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
+                                     connection, names);
     return row;
 }
 

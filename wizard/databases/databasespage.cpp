@@ -204,7 +204,7 @@ void DatabasesPage::addDatabaseTable()
 void DatabasesPage::addConnectionTestPanel()
 {
     m_connectionTestPanel =
-        addConnectionPanel({.probes = {kDatabaseProbe},
+        addConnectionPanel({.probes = {kDatabaseProbeName},
                             .nothingChangedMessage = tr("The test changes nothing."),
                             .makeRows = [this](const QList<ConnectionTest> &tests) {
                                 return databaseTestResultRows(tests, plan());
@@ -231,7 +231,7 @@ QString DatabasesPage::currentConnectionName() const
 
 QList<ConnectionTest> DatabasesPage::databaseServerTests() const
 {
-    return ConnectionTests::of(session()).tests({kDatabaseProbe});
+    return ConnectionTests::of(session()).tests({kDatabaseProbeName});
 }
 
 /// Updates the tabs, which are in the same order as the plan's connections.

@@ -203,7 +203,7 @@ void RolloutTarget::start()
             };
             promise.addResult(
                 rollout(work, kind, access, tell,
-                        makesDatabases ? databasePreparation(work) : RolloutPreparation()));
+                        makesDatabases ? databasePreparationStep(work) : RolloutPreparation()));
         }));
 }
 

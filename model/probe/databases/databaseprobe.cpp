@@ -46,7 +46,7 @@ QList<ProbeTask> databaseTasks(const ProbeInput &input)
         checks.removeIf([&client](const ProbeCheck &check) {
             return !client.checks.isEmpty() && !client.checks.contains(check.id);
         });
-        tasks.append({kDatabaseProbe, databaseHostAndPort(server),
+        tasks.append({kDatabaseProbeName, databaseHostAndPort(server),
                       connectionPlanKey(server, "host"_L1), checks,
                       plannedHostAddresses(input.plan), allPasswords(serverInput),
                       [serverInput, client](ProbeRun &run) { client.test(run, serverInput); }});
@@ -82,7 +82,7 @@ std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnect
 
 Probe databaseProbe()
 {
-    return {kDatabaseProbe, Text::tr("Databases"), databaseTasks};
+    return {kDatabaseProbeName, Text::tr("Databases"), databaseTasks};
 }
 
 } // namespace das

@@ -75,7 +75,7 @@ std::optional<QByteArray> takeDelimitedMessage(QByteArray &bytes)
 
 } // namespace
 
-QByteArray hadoopGreeting(const QString &user, const char *protocol)
+QByteArray encodeHadoopHandshake(const QString &user, const char *protocol)
 {
     wire::RpcConnectionContext context;
     context.mutable_user()->set_effective_user(user.toStdString());
@@ -88,7 +88,7 @@ QByteArray hadoopGreeting(const QString &user, const char *protocol)
                                             serializeDelimited(context));
 }
 
-QByteArray encodeHadoopCall(int callId, const HadoopMethod &method, const QByteArray &request)
+QByteArray encodeHadoopCall(int callId, const HadoopRpcMethod &method, const QByteArray &request)
 {
     wire::RpcMethod header;
     header.set_name(method.name);
@@ -100,7 +100,7 @@ QByteArray encodeHadoopCall(int callId, const HadoopMethod &method, const QByteA
     return toLengthPrefixedFrame(content + request);
 }
 
-QByteArray encodeHBaseCall(const HadoopMethod &method)
+QByteArray encodeHBaseCall(const HadoopRpcMethod &method)
 {
     constexpr char kSimpleAuthCode = 80;
     wire::HBaseConnectionHeader connection;
@@ -119,7 +119,7 @@ QByteArray encodeHBaseCall(const HadoopMethod &method)
            toLengthPrefixedFrame(serializeDelimited(request) + emptyRequestMessage);
 }
 
-Result<QString> parseHBaseResponse(const QByteArray &frame)
+Result<QString> parseHBaseExceptionClass(const QByteArray &frame)
 {
     QByteArray unparsedBytes = frame;
     const std::optional<QByteArray> bytes = takeDelimitedMessage(unparsedBytes);
@@ -151,7 +151,7 @@ Result<HadoopReply> parseHadoopReply(const QByteArray &frame)
     HadoopReply reply;
     reply.callId = int(header.call_id());
     reply.status = HadoopStatus(header.status());
-    reply.serverVersion = int(header.server_version());
+    reply.serverIpcVersion = int(header.server_version());
     reply.exceptionClass = QString::fromStdString(header.exception_class());
     reply.message = QString::fromStdString(header.error_message());
     reply.rpcErrorCode = header.error_detail();

@@ -13,7 +13,7 @@ namespace das {
 
 /// Identifies a remote procedure of Hadoop or HBase. `protocol` is the name of the Java interface
 /// or HBase service.
-struct HadoopMethod {
+struct HadoopRpcMethod {
     const char *protocol;
     const char *name;
 };
@@ -26,7 +26,7 @@ struct HadoopReply {
     int callId = 0;
     HadoopStatus status = HadoopStatus::Success;
     /// The server's IPC version, or 0 if the reply does not contain it.
-    int serverVersion = 0;
+    int serverIpcVersion = 0;
     /// The Java class of a failed call's exception, such as
     /// "org.apache.hadoop.ipc.StandbyException".
     QString exceptionClass;
@@ -46,15 +46,16 @@ struct HadoopReply {
 inline constexpr int kHadoopIpcVersion = 9;
 
 /// Returns the handshake that a client sends to open an unauthenticated Hadoop RPC connection.
-QByteArray hadoopGreeting(const QString &user, const char *protocol);
-/// Returns the frame of a Hadoop RPC call. The serialized `request` must be shorter than 128 bytes.
-QByteArray encodeHadoopCall(int callId, const HadoopMethod &method, const QByteArray &request);
+QByteArray encodeHadoopHandshake(const QString &user, const char *protocol);
+/// Returns the frame of a Hadoop RPC call. The serialized `request` must be shorter than 128 bytes,
+/// because its length is encoded as a one-byte varint.
+QByteArray encodeHadoopCall(int callId, const HadoopRpcMethod &method, const QByteArray &request);
 
 /// Returns the bytes that open an HBase RPC connection and call `method` without parameters.
-QByteArray encodeHBaseCall(const HadoopMethod &method);
+QByteArray encodeHBaseCall(const HadoopRpcMethod &method);
 /// Returns the exception class (without its package) in an HBase response frame, or an empty string
 /// if the call succeeded. Fails if `frame` is not an HBase response.
-Result<QString> parseHBaseResponse(const QByteArray &frame);
+Result<QString> parseHBaseExceptionClass(const QByteArray &frame);
 
 /// Returns the frame size in bytes from a four-byte length prefix. Fails unless the size is between
 /// 1 byte and 1 MiB.
@@ -64,9 +65,9 @@ Result<qsizetype> hadoopFrameSize(const QByteArray &lengthPrefix);
 Result<HadoopReply> parseHadoopReply(const QByteArray &frame);
 
 /// Servers older than Hadoop 2.1 start their "version mismatch" error with these four bytes.
-inline constexpr QByteArrayView kOldHadoopErrorPrefix("\xff\xff\xff\xff", 4);
+inline constexpr QByteArrayView kVersionMismatchErrorPrefix("\xff\xff\xff\xff", 4);
 /// Servers older than Hadoop 2.1 end their "version mismatch" error with this text.
-inline constexpr QByteArrayView kOldHadoopErrorSuffix("client version 9");
+inline constexpr QByteArrayView kVersionMismatchErrorSuffix("client version 9");
 /// Returns the IPC version in the version error message of an old Hadoop server, or 0 if `bytes`
 /// contain no such message.
 int parseOldHadoopIpcVersion(const QByteArray &bytes);

@@ -20,17 +20,17 @@ namespace {
 
 /// The RPC methods with which the test pings HBase masters and region servers. They need no
 /// privileges, and succeed only once the server is ready.
-constexpr HadoopMethod kMasterPingMethod{"MasterService", "IsMasterRunning"};
-constexpr HadoopMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
+constexpr HadoopRpcMethod kMasterPingMethod{"MasterService", "IsMasterRunning"};
+constexpr HadoopRpcMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
 
 /// Joins up to three items and counts the rest, as in "a, b, c and 5 more".
-QString joinFirstThreeItems(const QStringList &items)
+QString abbreviateList(const QStringList &items)
 {
     return joinNamesUpTo(items, 3);
 }
 
 /// Pings an HBase server with an RPC call. Returns the error, which is empty on success.
-ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const HadoopMethod &method)
+ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const HadoopRpcMethod &method)
 {
     const QString name = formatHostAndPort(server.host, server.port);
     ProbeSocket socket(run, server.host, server.port);
@@ -43,7 +43,7 @@ ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
         frame = size ? socket.read(*size) : socket.readUntil("\n", 60);
     if (socket.failure() != SocketFailure::None)
         return socket.fault(u"HBase"_s);
-    const Result<QString> exception = parseHBaseResponse(frame);
+    const Result<QString> exception = parseHBaseExceptionClass(frame);
     if (!exception)
         return {Text::tr("%1 is not an HBase server: %2")
                     .arg(name, describeUnexpectedResponse(lengthPrefix + frame, run)),
@@ -57,17 +57,17 @@ ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
             Text::tr("Check its log. HBase waits while HDFS is in safe mode")};
 }
 
-/// Reports the oldest HBase version, and warns if it is older than 1.1.2
+/// Reports the oldest HBase version among the region servers, and warns if it is older than 1.1.2
 /// (facts: event store, hbase).
 void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 {
-    if (registry.versions.isEmpty())
+    if (registry.regionServerVersions.isEmpty())
         return run.report(u"version"_s, ProbeStatus::Skipped,
                           Text::tr("The HBase version is unknown"));
-    QStringList versions = registry.versions;
-    std::ranges::sort(versions, {},
+    QStringList regionServerVersions = registry.regionServerVersions;
+    std::ranges::sort(regionServerVersions, {},
                       [](const QString &text) { return QVersionNumber::fromString(text); });
-    const QString oldestVersion = run.redacted(versions.first());
+    const QString oldestVersion = run.redacted(regionServerVersions.first());
     const bool isVersionTooOld =
         QVersionNumber::fromString(oldestVersion) < QVersionNumber(1, 1, 2);
     run.report(u"version"_s, isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
@@ -78,7 +78,7 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 
 /// Checks that the host name of each HBase server resolves to the IP address given in the plan, if
 /// any. If a name does not resolve, skips the remaining checks and returns false.
-bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
+bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList hostNames = registry.hosts();
     // Holds the addresses of each name according to this computer's resolver.
@@ -108,20 +108,20 @@ bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
         run.failAndSkipRemaining(
             u"names"_s,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                 .arg(joinFirstThreeItems(unresolvedHostNames)),
+                 .arg(abbreviateList(unresolvedHostNames)),
              Text::tr("Add their addresses to the hosts table of the plan")},
             Text::tr("The names do not resolve"), facts);
         return false;
     }
     if (!addressMismatchMessages.isEmpty())
         run.report(
-            u"names"_s, ProbeStatus::Warned, joinFirstThreeItems(addressMismatchMessages),
+            u"names"_s, ProbeStatus::Warned, abbreviateList(addressMismatchMessages),
             Text::tr("Correct the hosts table of the plan, or the hosts file of this computer"),
             facts);
     else
         run.report(u"names"_s, ProbeStatus::Passed,
                    Text::tr("The host names of the HBase servers resolve: %1")
-                       .arg(joinFirstThreeItems(hostNames)),
+                       .arg(abbreviateList(hostNames)),
                    {}, facts);
     return true;
 }
@@ -133,8 +133,8 @@ bool isPlannedMaster(ProbeRun &run, const QString &plannedMaster, const HBaseSer
     const QString host = plannedMaster.section(u':', 0, -2);
     if (plannedMaster == formatHostAndPort(server.host, server.port))
         return true;
-    const Result<QString> plannedAddress = addressOf(host, run);
-    const Result<QString> address = addressOf(server.host, run);
+    const Result<QString> plannedAddress = plannedOrResolvedAddress(host, run);
+    const Result<QString> address = plannedOrResolvedAddress(server.host, run);
     return plannedMaster.section(u':', -1).toInt() == server.port && plannedAddress && address &&
            *plannedAddress == *address;
 }
@@ -208,7 +208,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.skipRemainingChecks(Text::tr("The time was up"));
     run.report(
         u"region-servers"_s, failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-        !failureSummaries.isEmpty() ? joinFirstThreeItems(failureSummaries)
+        !failureSummaries.isEmpty() ? abbreviateList(failureSummaries)
         : servers.size() == 1       ? Text::tr("1 region server is running")
                                     : Text::tr("%1 region servers are running").arg(servers.size()),
         hint, {{u"regionServers"_s, servers.size()}});
@@ -232,7 +232,7 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
                Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParentZnode), {},
                {{u"znodeParent"_s, QString(kHBaseParentZnode)}});
     checkHBaseVersion(run, *registry);
-    if (!checkHBaseHostNames(run, *registry))
+    if (!checkHostNamesResolve(run, *registry))
         return;
     checkHBaseMaster(run, *registry, store.hbaseMaster.trimmed());
     checkRegionServers(run, *registry);
@@ -241,13 +241,13 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
 QList<ProbeTask> hbaseTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    const QStringList quorum = zooKeeperQuorumHosts(store);
-    if (quorum.isEmpty())
+    const QStringList zooKeeperHosts = zooKeeperQuorumHosts(store);
+    if (zooKeeperHosts.isEmpty())
         return {};
     const bool isMasterInPlan = !store.hbaseMaster.trimmed().isEmpty();
     return {{u"hbase"_s,
              isMasterInPlan ? store.hbaseMaster.trimmed()
-                            : formatHostAndPort(quorum.first(), store.zookeeperPort),
+                            : formatHostAndPort(zooKeeperHosts.first(), store.zookeeperPort),
              isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
              {{u"znodes"_s, Text::tr("Znodes")},
               {u"version"_s, Text::tr("Version")},

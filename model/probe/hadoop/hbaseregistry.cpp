@@ -22,14 +22,14 @@ constexpr qsizetype kMaxVersionQueries = 20;
 ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &quorum, int port)
 {
     std::atomic<bool> hasRespondingServer = false;
-    QMutex mutex;
+    QMutex addressMutex;
     ProbeResult<QString> address;
     runInParallel(quorum.size(), [&](qsizetype i) {
         ProbeRun handshakeRun(run.task(), run.budget(), {},
                               [&] { return hasRespondingServer || run.isCancelled(); });
         const ProbeResult<QString> handshake =
             performZooKeeperHandshake(handshakeRun, quorum.at(i), port);
-        const QMutexLocker lock(&mutex);
+        const QMutexLocker lock(&addressMutex);
         if (!hasRespondingServer && (handshake || i == 0)) {
             address = handshake;
             hasRespondingServer = handshake.has_value();
@@ -53,21 +53,21 @@ CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &ses
 /// because HBase may be configured to use a different parent znode.
 CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &run)
 {
-    QStringList similarZnodes;
+    QStringList candidateParentZnodes;
     if (const auto rootChildren = session.children(u"/"_s); rootChildren && *rootChildren) {
         for (const QString &name : **rootChildren) {
             if (name.contains(u"hbase"_s, Qt::CaseInsensitive))
-                similarZnodes.append(run.redacted(u'/' + name));
+                candidateParentZnodes.append(run.redacted(u'/' + name));
         }
     }
     const QString summary = Text::tr("%1 is missing in ZooKeeper: HBase has never started with it")
                                 .arg(kHBaseParentZnode);
-    if (similarZnodes.isEmpty())
+    if (candidateParentZnodes.isEmpty())
         return {ProbeStatus::Failed, summary,
                 Text::tr("Start HBase with this quorum, or enter the quorum that it uses")};
     return {ProbeStatus::Failed,
             Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
-                .arg(similarZnodes.join(", "_L1), kHBaseParentZnode),
+                .arg(candidateParentZnodes.join(", "_L1), kHBaseParentZnode),
             Text::tr("Add the property zookeeper.znode.parent to the datasource "
                      "WSO2_ANALYTICS_RS_DB_HBASE of the product pack")};
 }
@@ -105,8 +105,8 @@ Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
         if (!znodeData)
             return tl::unexpected(znodeData.error());
         const QString version = parseHBaseVersion(znodeData->value_or(QByteArray()));
-        if (!version.isEmpty() && !registry.versions.contains(version))
-            registry.versions.append(version);
+        if (!version.isEmpty() && !registry.regionServerVersions.contains(version))
+            registry.regionServerVersions.append(version);
     }
     return {};
 }
@@ -120,7 +120,7 @@ Result<std::optional<HBaseServer>> readServerZnode(ZooKeeperSession &session, co
         return tl::unexpected(znodeData.error());
     if (!*znodeData)
         return std::nullopt;
-    const Result<HBaseServer> server = parseHBaseMaster(**znodeData);
+    const Result<HBaseServer> server = parseHBaseServerZnode(**znodeData);
     if (!server)
         return fail(
             Text::tr("%1 in ZooKeeper cannot be read: %2").arg(path, server.error().message));

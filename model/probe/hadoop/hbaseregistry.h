@@ -23,7 +23,7 @@ struct HBaseRegistry {
     /// The region server last assigned to the catalog table hbase:meta. The server may be down.
     std::optional<HBaseServer> metaServer;
     /// The distinct HBase versions that the region servers report.
-    QStringList versions;
+    QStringList regionServerVersions;
 
     /// Returns the distinct host names of all masters and region servers.
     QStringList hosts() const;

@@ -50,16 +50,16 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
 
 QByteArray stripZnodeHeader(const QByteArray &znodeData)
 {
-    constexpr qsizetype kMetadataHeaderSize = 5;
-    if (znodeData.size() < kMetadataHeaderSize || znodeData.front() != kMetadataMagicByte)
+    constexpr qsizetype kMagicAndLengthSize = 5;
+    if (znodeData.size() < kMagicAndLengthSize || znodeData.front() != kMetadataMagicByte)
         return znodeData;
     const auto size = qFromBigEndian<qint32>(znodeData.constData() + 1);
-    if (size < 0 || size > znodeData.size() - kMetadataHeaderSize)
+    if (size < 0 || size > znodeData.size() - kMagicAndLengthSize)
         return {};
-    return znodeData.mid(kMetadataHeaderSize + size);
+    return znodeData.mid(kMagicAndLengthSize + size);
 }
 
-Result<HBaseServer> parseHBaseMaster(const QByteArray &znodeData)
+Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData)
 {
     if (const std::optional<QByteArray> message = extractProtobuf(znodeData)) {
         wire::HBaseServerNode node;

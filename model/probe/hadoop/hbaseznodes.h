@@ -38,9 +38,9 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name);
 /// Returns an empty array if that header has an invalid length.
 QByteArray stripZnodeHeader(const QByteArray &znodeData);
 
-/// Parses the data of /hbase/master or /hbase/meta-region-server. Fails if it contains no valid
-/// server address.
-Result<HBaseServer> parseHBaseMaster(const QByteArray &znodeData);
+/// Returns the server that is stored in the znode /hbase/master or /hbase/meta-region-server. Fails
+/// if `znodeData` contains no valid server address.
+Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData);
 
 /// Returns the HBase version in the data of a region server's znode, or an empty string.
 QString parseHBaseVersion(const QByteArray &znodeData);

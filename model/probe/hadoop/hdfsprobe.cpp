@@ -18,21 +18,21 @@ namespace das {
 namespace {
 
 constexpr const char *kHdfsClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
-constexpr HadoopMethod kFsStatsRpcMethod{kHdfsClientProtocol, "getFsStats"};
-constexpr HadoopMethod kServerDefaultsRpcMethod{kHdfsClientProtocol, "getServerDefaults"};
-constexpr HadoopMethod kSafeModeRpcMethod{kHdfsClientProtocol, "setSafeMode"};
-constexpr HadoopMethod kHaStatusRpcMethod{"org.apache.hadoop.ha.HAServiceProtocol",
-                                          "getServiceStatus"};
-constexpr HadoopMethod kVersionRpcMethod{"org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol",
-                                         "versionRequest"};
-constexpr HadoopMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
+constexpr HadoopRpcMethod kFsStatsRpcMethod{kHdfsClientProtocol, "getFsStats"};
+constexpr HadoopRpcMethod kServerDefaultsRpcMethod{kHdfsClientProtocol, "getServerDefaults"};
+constexpr HadoopRpcMethod kSafeModeRpcMethod{kHdfsClientProtocol, "setSafeMode"};
+constexpr HadoopRpcMethod kHighAvailabilityStatusMethod{"org.apache.hadoop.ha.HAServiceProtocol",
+                                                        "getServiceStatus"};
+constexpr HadoopRpcMethod kVersionRpcMethod{
+    "org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol", "versionRequest"};
+constexpr HadoopRpcMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
 constexpr int kSafeModeQueryAction = 3;
 /// The NameNode port that is used if the hdfs:// URL has none.
 constexpr int kDefaultNameNodePort = 8020;
 /// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
 constexpr int kNameNodeWebPorts[] = {9870, 50070};
 /// The HDFS folder in which DAS 3.0.0 stores its indexes.
-const QString kHdfsIndexFolder = u"/_data"_s;
+const QString kDasSearchIndexFolder = u"/_data"_s;
 /// The test warns if less than this fraction of the HDFS capacity is free.
 constexpr double kMinFreeSpaceRatio = 0.05;
 
@@ -74,11 +74,11 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
     return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Improves a connection error for two common mistakes in the HDFS URL: a high-availability
-/// nameservice instead of a host, and the web port instead of the RPC port. Returns other errors
-/// unchanged.
-ProbeFault explainConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
-                                  const NameNodeAddress &target)
+/// Returns `fault` with specific advice if the HDFS URL has one of two common mistakes: it names a
+/// high-availability nameservice instead of a host, or the web port instead of the RPC port.
+/// Otherwise returns `fault` unchanged.
+ProbeFault withHdfsUrlAdvice(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
+                             const NameNodeAddress &target)
 {
     if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
         return {fault.summary,
@@ -93,8 +93,7 @@ ProbeFault explainConnectionFault(const ProbeFault &fault, ProbeRun &run, const 
 
 /// Looks for an error that makes further NameNode calls pointless, such as "Kerberos required".
 /// Returns an empty ProbeFault if the reply contains no such error.
-ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
-                                 const QString &server)
+ProbeFault fatalFaultInReply(const HadoopReply &reply, const ProbeRun &run, const QString &server)
 {
     constexpr int kNoSuchProtocolError = 3;
     if (reply.failedWithException("AccessControlException"_L1) &&
@@ -121,8 +120,8 @@ ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
 void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply &firstReply)
 {
     QJsonObject facts;
-    if (firstReply.serverVersion != 0)
-        facts.insert(u"ipcVersion"_s, firstReply.serverVersion);
+    if (firstReply.serverIpcVersion != 0)
+        facts.insert(u"ipcVersion"_s, firstReply.serverIpcVersion);
     const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionRpcMethod));
     const QString versionText =
         version ? run.redacted(QString::fromStdString(version->info().software_version()))
@@ -141,16 +140,17 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
 
 /// Reports the high-availability state of the NameNode. Returns false and skips the remaining
 /// checks unless the NameNode is active.
-bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
+bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
 {
-    static const QStringList haStateNames{u"initializing"_s, u"active"_s, u"standby"_s,
-                                          u"observer"_s};
-    const auto status = parseReplyBody<wire::ServiceStatus>(nameNode.call(kHaStatusRpcMethod));
+    static const QStringList highAvailabilityStateNames{u"initializing"_s, u"active"_s,
+                                                        u"standby"_s, u"observer"_s};
+    const auto status =
+        parseReplyBody<wire::ServiceStatus>(nameNode.call(kHighAvailabilityStatusMethod));
     QString state = stats.failedWithException("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // Only the states "standby" and "observer" mean that the NameNode is inactive. A working
-    // NameNode without high availability reports "initializing", so that state is ignored.
-    if (status && status->state() > 1 && status->state() < haStateNames.size())
-        state = haStateNames.at(status->state());
+    // Only "standby" and "observer" count as inactive. "initializing" does not, because a working
+    // NameNode without high availability reports that state.
+    if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
+        state = highAvailabilityStateNames.at(status->state());
     if (state == "active"_L1) {
         run.report(u"state"_s, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
                    {{u"state"_s, state}});
@@ -206,7 +206,7 @@ CheckResult checkHdfsSpace(const wire::FsStats &stats)
     return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(freeSpaceText, capacityText)};
 }
 
-void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
+void checkStorageCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
 {
     QJsonObject facts{{u"capacity"_s, qint64(stats.capacity())},
                       {u"used"_s, qint64(stats.used())},
@@ -221,15 +221,15 @@ void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats
                facts);
 }
 
-/// Checks that the user may write to the HDFS index folder, or to the root folder if the index
-/// folder does not exist yet.
+/// Checks that the user may write to /_data, where DAS 3.0.0 stores its search indexes. If that
+/// folder does not exist yet, checks the HDFS root folder instead.
 void checkWritePermission(ProbeRun &run, NameNode &nameNode)
 {
     constexpr quint32 kOwnerWriteBit = 0200;
     constexpr quint32 kOthersWriteBit = 0002;
-    QString path = kHdfsIndexFolder;
+    QString path = kDasSearchIndexFolder;
     std::optional<wire::FileStatusReply> reply;
-    for (const QString &folder : {kHdfsIndexFolder, u"/"_s}) {
+    for (const QString &folder : {kDasSearchIndexFolder, u"/"_s}) {
         wire::PathRequest request;
         request.set_path(folder.toStdString());
         path = folder;
@@ -252,7 +252,7 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
                           Text::tr("%1 can write to %2").arg(user, path), {}, facts);
     run.report(u"writing"_s, ProbeStatus::Warned,
                Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path),
-               path == kHdfsIndexFolder
+               path == kDasSearchIndexFolder
                    ? Text::tr("Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1").arg(owner)
                    : Text::tr("As %1, with the user who runs DAS on every node: hdfs dfs -mkdir "
                               "/_data; hdfs dfs -chown USER /_data")
@@ -266,8 +266,8 @@ QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
 {
     constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
     for (const int port : kNameNodeWebPorts) {
-        ProbeRun timeLimitedRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
-        ProbeSocket socket(timeLimitedRun, target.host, port);
+        ProbeRun shortenedRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
+        ProbeSocket socket(shortenedRun, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
                 "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0\r\n\r\n"))
@@ -283,7 +283,7 @@ QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
 
 /// Checks that each DataNode accepts connections at its registered address, because the nodes
 /// exchange file data directly with the DataNodes.
-void checkDataNodes(ProbeRun &run, const NameNodeAddress &target)
+void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 {
     const QStringList dataNodeAddresses = fetchDataNodes(run, target);
     if (dataNodeAddresses.isEmpty())
@@ -313,22 +313,23 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
     // The RPC calls get 80% of the time limit. If they time out, the remaining 20% is used to find
     // out whether the port belongs to a web server.
-    ProbeRun timeLimitedRun = run.subRun(run.budget() * 4 / 5);
-    NameNode nameNode(timeLimitedRun, target.host, target.port);
+    ProbeRun shortenedRun = run.subRun(run.budget() * 4 / 5);
+    NameNode nameNode(shortenedRun, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsRpcMethod);
     const ProbeFault fault =
-        stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
-              : explainConnectionFault(stats.error(), run, nameNode, target);
+        stats ? fatalFaultInReply(*stats, run, formatHostAndPort(target.host, target.port))
+              : withHdfsUrlAdvice(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
         return run.failAndSkipRemaining(u"server"_s, fault,
                                         Text::tr("The NameNode does not respond"));
     reportNameNodeVersion(run, nameNode, *stats);
-    if (!checkNameNodeState(run, nameNode, *stats))
+    if (!checkNameNodeIsActive(run, nameNode, *stats))
         return;
     checkSafeMode(run, nameNode);
-    checkCapacity(run, nameNode, parseReplyBody<wire::FsStats>(stats).value_or(wire::FsStats()));
+    checkStorageCapacity(run, nameNode,
+                         parseReplyBody<wire::FsStats>(stats).value_or(wire::FsStats()));
     checkWritePermission(run, nameNode);
-    checkDataNodes(run, target);
+    checkDataNodesReachable(run, target);
 }
 
 QList<ProbeTask> hdfsTasks(const ProbeInput &input)

@@ -51,17 +51,17 @@ NameNode::NameNode(ProbeRun &run, const QString &host, int port)
 {
 }
 
-ProbeResult<HadoopReply> NameNode::call(const HadoopMethod &method, const QByteArray &request)
+ProbeResult<HadoopReply> NameNode::call(const HadoopRpcMethod &method, const QByteArray &request)
 {
     const int callId = m_nextCallId++;
     QByteArray bytes = encodeHadoopCall(callId, method, request);
     if (callId == 0) {
         if (!m_socket.connectToHost())
-            return socketError();
-        bytes.prepend(hadoopGreeting(user(), method.protocol));
+            return failWithSocketError();
+        bytes.prepend(encodeHadoopHandshake(user(), method.protocol));
     }
     if (m_socket.failure() != SocketFailure::None || !m_socket.write(bytes))
-        return socketError();
+        return failWithSocketError();
     return readReply(callId);
 }
 
@@ -70,29 +70,29 @@ ProbeResult<HadoopReply> NameNode::readReply(int callId)
     for (int i = 0; i < kMaxFramesPerReply; ++i) {
         const QByteArray lengthPrefix = m_socket.read(4);
         if (m_socket.failure() != SocketFailure::None)
-            return socketError();
-        if (lengthPrefix == kOldHadoopErrorPrefix)
-            return oldHadoopVersionError(
-                m_socket.readUntil(kOldHadoopErrorSuffix.toByteArray(), 300));
+            return failWithSocketError();
+        if (lengthPrefix == kVersionMismatchErrorPrefix)
+            return failWithOldVersion(
+                m_socket.readUntil(kVersionMismatchErrorSuffix.toByteArray(), 300));
         const Result<qsizetype> size = hadoopFrameSize(lengthPrefix);
         if (!size) {
             const QByteArray response = lengthPrefix + m_socket.readUntil("\n", 60);
-            return m_socket.failure() == SocketFailure::Slow ? socketError()
-                                                             : notNameNodeError(response);
+            return m_socket.failure() == SocketFailure::Slow ? failWithSocketError()
+                                                             : failWithWrongProtocol(response);
         }
         const QByteArray frame = m_socket.read(*size);
         if (m_socket.failure() != SocketFailure::None)
-            return socketError();
+            return failWithSocketError();
         const Result<HadoopReply> reply = parseHadoopReply(frame);
         if (!reply)
-            return notNameNodeError(frame);
+            return failWithWrongProtocol(frame);
         if (reply->rpcErrorCode != 0 || reply->callId == callId)
             return *reply;
     }
-    return notNameNodeError({});
+    return failWithWrongProtocol({});
 }
 
-ProbeResult<HadoopReply> NameNode::notNameNodeError(const QByteArray &response)
+ProbeResult<HadoopReply> NameNode::failWithWrongProtocol(const QByteArray &response)
 {
     const bool isHBase = response.contains("HEADER=HBas");
     return tl::unexpected(ProbeFault{
@@ -103,11 +103,11 @@ ProbeResult<HadoopReply> NameNode::notNameNodeError(const QByteArray &response)
                  "usually 8020 or 9000, not the web port")});
 }
 
-ProbeResult<HadoopReply> NameNode::oldHadoopVersionError(const QByteArray &response)
+ProbeResult<HadoopReply> NameNode::failWithOldVersion(const QByteArray &response)
 {
     const int version = parseOldHadoopIpcVersion(response);
     if (version == 0)
-        return notNameNodeError(kOldHadoopErrorPrefix.toByteArray() + response);
+        return failWithWrongProtocol(kVersionMismatchErrorPrefix.toByteArray() + response);
     return tl::unexpected(
         ProbeFault{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
                        .arg(m_hostAndPort)

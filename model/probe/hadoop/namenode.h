@@ -16,7 +16,7 @@ public:
 
     /// Calls `method` and returns the reply, which may itself report an error. Fails if the server
     /// cannot be reached, does not respond in time, or does not use a supported Hadoop RPC version.
-    ProbeResult<HadoopReply> call(const HadoopMethod &method, const QByteArray &request = {});
+    ProbeResult<HadoopReply> call(const HadoopRpcMethod &method, const QByteArray &request = {});
     /// Returns the user name for the calls. As in Hadoop's own client, it is HADOOP_USER_NAME or
     /// else the user who runs this program.
     static QString user();
@@ -27,12 +27,12 @@ public:
 
 private:
     ProbeResult<HadoopReply> readReply(int callId);
-    ProbeResult<HadoopReply> socketError() const
+    ProbeResult<HadoopReply> failWithSocketError() const
     {
         return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
     }
-    ProbeResult<HadoopReply> notNameNodeError(const QByteArray &response);
-    ProbeResult<HadoopReply> oldHadoopVersionError(const QByteArray &response);
+    ProbeResult<HadoopReply> failWithWrongProtocol(const QByteArray &response);
+    ProbeResult<HadoopReply> failWithOldVersion(const QByteArray &response);
 
     ProbeRun &m_run;
     ProbeSocket m_socket;

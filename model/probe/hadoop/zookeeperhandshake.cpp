@@ -17,7 +17,8 @@ constexpr qsizetype kSessionPasswordSize = 16;
 /// (4), session ID (8), password length (4) and session password.
 constexpr qsizetype kLegacyConnectResponseSize = 4 + 4 + 8 + 4 + kSessionPasswordSize;
 constexpr qsizetype kConnectResponseSize = kLegacyConnectResponseSize + 1;
-/// The size limit for the output of the command "srvr", which normally has a few hundred bytes.
+/// The size limit for the output of ZooKeeper's status command "srvr", which normally has a few
+/// hundred bytes.
 constexpr qsizetype kMaxStatusResponseBytes = 4096;
 
 template <typename Number>

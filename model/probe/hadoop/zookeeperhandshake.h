@@ -35,8 +35,8 @@ Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix);
 /// Returns the session ID from a ZooKeeper connect response, or 0 if the response is invalid or has
 /// no session. `response` must not include the length prefix.
 qint64 zooKeeperSessionId(const QByteArray &response);
-/// Parses the response to "srvr". Fails if it is no status report, for example because the command
-/// is disabled.
+/// Parses the output of ZooKeeper's status command "srvr". Fails if the output contains no server
+/// status, for example because the command is disabled.
 Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response);
 
 /// Opens and closes a ZooKeeper session, and returns the IP address of `host`. Fails if the server

@@ -28,7 +28,7 @@ QString describeRequiredMajority(const QuorumMember &member)
         .arg(member.quorumSize);
 }
 
-bool checkZooKeeperSession(ProbeRun &run, const QuorumMember &member, const QString &address)
+bool checkSessionOpens(ProbeRun &run, const QuorumMember &member, const QString &address)
 {
     ZooKeeperSession session(run);
     const Result<> openResult = session.open(address, member.port);
@@ -76,7 +76,7 @@ void testQuorumMember(ProbeRun &run, const QuorumMember &member)
     }
     run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
                {{u"address"_s, *address}});
-    if (checkZooKeeperSession(run, member, *address))
+    if (checkSessionOpens(run, member, *address))
         checkQuorumRole(run, member);
 }
 

@@ -12,7 +12,7 @@
 namespace das {
 
 /// The response of ZooKeeper to one request.
-struct ZooKeeperAnswer {
+struct ZooKeeperResponse {
     int code = ZOK;            ///< ZOK, or an error code of libzookeeper.
     QByteArray data = {};      ///< The content of the znode, if it was requested.
     QStringList children = {}; ///< The names of the znode's children, if they were requested.
@@ -22,21 +22,21 @@ namespace {
 
 constexpr int kSessionTimeoutMs = 4000;
 
-using AnswerPromise = std::promise<ZooKeeperAnswer>;
+using ResponsePromise = std::promise<ZooKeeperResponse>;
 
-/// Passes the answer to the waiting thread through the std::promise that `context` points to, and
+/// Passes the response to the waiting thread through the std::promise that `context` points to, and
 /// deletes the promise. This is safe because libzookeeper completes each request exactly once.
-void fulfillAnswerPromise(const void *context, const ZooKeeperAnswer &answer)
+void fulfillResponsePromise(const void *context, const ZooKeeperResponse &response)
 {
-    const std::unique_ptr<AnswerPromise> promise(
-        static_cast<AnswerPromise *>(const_cast<void *>(context)));
-    promise->set_value(answer);
+    const std::unique_ptr<ResponsePromise> promise(
+        static_cast<ResponsePromise *>(const_cast<void *>(context)));
+    promise->set_value(response);
 }
 
 void onDataReceived(int code, const char *znodeData, int size, const Stat *, const void *context)
 {
     const bool hasData = code == ZOK && size > 0;
-    fulfillAnswerPromise(
+    fulfillResponsePromise(
         context, {.code = code, .data = hasData ? QByteArray(znodeData, size) : QByteArray()});
 }
 
@@ -45,7 +45,7 @@ void onChildrenReceived(int code, const String_vector *names, const void *contex
     QStringList children;
     for (int i = 0; code == ZOK && names != nullptr && i < names->count; ++i)
         children.append(QString::fromUtf8(names->data[i]));
-    fulfillAnswerPromise(context, {.code = code, .children = children});
+    fulfillResponsePromise(context, {.code = code, .children = children});
 }
 
 void onSessionStateChanged(zhandle_t *, int type, int state, const char *, void *connectedSemaphore)
@@ -90,14 +90,14 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
     return {};
 }
 
-Result<std::optional<ZooKeeperAnswer>>
+Result<std::optional<ZooKeeperResponse>>
 ZooKeeperSession::awaitResponse(const QString &path,
                                 const std::function<int(const void *context)> &sendRequest)
 {
-    auto *promise = new AnswerPromise;
+    auto *promise = new ResponsePromise;
     auto future = promise->get_future();
-    if (const int sendError = sendRequest(promise); sendError != ZOK)
-        fulfillAnswerPromise(promise, {.code = sendError});
+    if (const int sendErrorCode = sendRequest(promise); sendErrorCode != ZOK)
+        fulfillResponsePromise(promise, {.code = sendErrorCode});
     if (!m_run.waitUntil([&future](int timeoutMs) {
             return future.wait_for(std::chrono::milliseconds(timeoutMs)) ==
                    std::future_status::ready;
@@ -106,34 +106,34 @@ ZooKeeperSession::awaitResponse(const QString &path,
         return fail(Text::tr("ZooKeeper did not respond for %1 within %2")
                         .arg(path, formatSeconds(m_run.budget())));
     }
-    const ZooKeeperAnswer answer = future.get();
-    m_wasAccessDenied = answer.code == ZNOAUTH;
-    if (answer.code == ZNONODE)
+    const ZooKeeperResponse response = future.get();
+    m_wasAccessDenied = response.code == ZNOAUTH;
+    if (response.code == ZNONODE)
         return std::nullopt;
     if (m_wasAccessDenied)
         return fail(Text::tr("ZooKeeper denies access to %1").arg(path));
-    if (answer.code != ZOK)
+    if (response.code != ZOK)
         return fail(Text::tr("ZooKeeper cannot read %1: %2")
-                        .arg(path, QString::fromUtf8(zerror(answer.code))));
-    return answer;
+                        .arg(path, QString::fromUtf8(zerror(response.code))));
+    return response;
 }
 
 Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
 {
-    const auto answer = awaitResponse(path, [&](const void *context) {
+    const auto response = awaitResponse(path, [&](const void *context) {
         return zoo_aget(m_handle, path.toUtf8().constData(), 0, onDataReceived, context);
     });
-    return answer.map(
+    return response.map(
         [](const auto &znode) { return znode ? std::optional(znode->data) : std::nullopt; });
 }
 
 Result<std::optional<QStringList>> ZooKeeperSession::children(const QString &path)
 {
-    const auto answer = awaitResponse(path, [&](const void *context) {
+    const auto response = awaitResponse(path, [&](const void *context) {
         return zoo_aget_children(m_handle, path.toUtf8().constData(), 0, onChildrenReceived,
                                  context);
     });
-    return answer.map(
+    return response.map(
         [](const auto &znode) { return znode ? std::optional(znode->children) : std::nullopt; });
 }
 

@@ -14,7 +14,7 @@ struct _zhandle; // NOLINT(bugprone-reserved-identifier): libzookeeper's name
 
 namespace das {
 
-struct ZooKeeperAnswer;
+struct ZooKeeperResponse;
 
 /// A libzookeeper session with one server. All calls give up when the connection test times out.
 class ZooKeeperSession {
@@ -38,7 +38,7 @@ public:
 private:
     /// Sends a request and waits for ZooKeeper's response. Returns std::nullopt if the znode does
     /// not exist. Fails on a timeout or any other error.
-    Result<std::optional<ZooKeeperAnswer>>
+    Result<std::optional<ZooKeeperResponse>>
     awaitResponse(const QString &path, const std::function<int(const void *context)> &sendRequest);
 
     ProbeRun &m_run;

@@ -149,15 +149,15 @@ CheckResult checkReverseLookup(const PlannedHostName &name, const HostLookupResu
     if (lookupResult.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
     const QString address = lookupResult.addresses.first();
-    const QString shortName = name.name.section(u'.', 0, 0);
+    const QString unqualifiedHostName = name.name.section(u'.', 0, 0);
     if (lookupResult.reverseDnsName.isEmpty())
         return {ProbeStatus::Warned, Text::tr("%1 has no reverse DNS entry").arg(address),
                 Text::tr("HBase and HDFS need it. Add it to the name server, or add the line “%1 "
                          "%2” to the hosts file of each host")
                     .arg(address, name.name)};
     if (lookupResult.reverseDnsName.compare(name.name, Qt::CaseInsensitive) != 0 &&
-        lookupResult.reverseDnsName.section(u'.', 0, 0).compare(shortName, Qt::CaseInsensitive) !=
-            0)
+        lookupResult.reverseDnsName.section(u'.', 0, 0)
+                .compare(unqualifiedHostName, Qt::CaseInsensitive) != 0)
         return {
             ProbeStatus::Warned,
             Text::tr("The reverse DNS entry of %1 is %2, not %3")
@@ -280,15 +280,16 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
 }
 
 /// Returns the process ID of the node's running DAS server, or 0 if the server is not running.
-/// Reads wso2carbon.pid from the installation folder, or from the folder above the start script.
+/// Reads wso2carbon.pid from the installation folder, or else from the subfolder that contains the
+/// start script's bin folder.
 qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
         return pid;
-    const QString runtimeFolder = startScriptPath.section(u"/bin/"_s, 0, 0);
-    return runtimeFolder == startScriptPath || runtimeFolder.isEmpty()
+    const QString serverSubfolder = startScriptPath.section(u"/bin/"_s, 0, 0);
+    return serverSubfolder == startScriptPath || serverSubfolder.isEmpty()
                ? 0
-               : readServerPid(u"%1/%2/wso2carbon.pid"_s.arg(node.home, runtimeFolder));
+               : readServerPid(u"%1/%2/wso2carbon.pid"_s.arg(node.home, serverSubfolder));
 }
 
 void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
@@ -315,8 +316,8 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
         facts);
 }
 
-ProbeTask createHostNameTask(const PlannedHostName &name,
-                             const std::shared_ptr<FailFastResolver> &resolver)
+ProbeTask createDnsLookupTask(const PlannedHostName &name,
+                              const std::shared_ptr<FailFastResolver> &resolver)
 {
     return {kHostsProbeName,
             name.name,
@@ -334,7 +335,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
     QList<ProbeTask> tasks;
     const auto resolver = std::make_shared<FailFastResolver>();
     for (const PlannedHostName &name : plannedHostNames(input.plan))
-        tasks.append(createHostNameTask(name, resolver));
+        tasks.append(createDnsLookupTask(name, resolver));
     if (input.profile == nullptr)
         return tasks;
     const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();

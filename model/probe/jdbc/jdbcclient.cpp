@@ -87,7 +87,7 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
         server.port = relayPort;
     }
     const QString javaPath = findJavaExecutable();
-    const QFileInfo helperClassFile(helperPath(u"DasSetupJdbc.class"_s));
+    const QFileInfo helperClassFile(helperProgramPath(u"DasSetupJdbc.class"_s));
     const QFileInfo jar(server.driverJar);
     const QList<PlannedDatasource> datasources =
         datasourcesToOpen(inputWithReachableHost, databasesToSkip);

@@ -68,7 +68,7 @@ Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request)
     SqlReply reply;
     reply.sessionResults.resize(request.sessions.size());
     return runHelperProgram(run,
-                            {helperPath(u"das-sql"_s),
+                            {helperProgramPath(u"das-sql"_s),
                              {},
                              encodeSqlRequest(request),
                              environmentWithoutUserSettings()},

@@ -62,7 +62,8 @@ QString fingerprint(const QByteArray &derCertificate, QCryptographicHash::Algori
         QCryptographicHash::hash(derCertificate, algorithm).toHex(':').toUpper());
 }
 
-SvnCertificate toSvnCertificate(const svn_auth_ssl_server_cert_info_t &info, apr_uint32_t failures)
+SvnCertificate toSvnCertificate(const svn_auth_ssl_server_cert_info_t &info,
+                                apr_uint32_t failureFlags)
 {
     const QByteArray derCertificate = QByteArray::fromBase64(info.ascii_cert);
     const QSslCertificate parsedCertificate(derCertificate, QSsl::Der);
@@ -73,18 +74,18 @@ SvnCertificate toSvnCertificate(const svn_auth_ssl_server_cert_info_t &info, apr
             QString::fromUtf8(info.valid_until),
             fingerprint(derCertificate, QCryptographicHash::Sha256),
             fingerprint(derCertificate, QCryptographicHash::Sha1),
-            describeCertificateFailures(failures)};
+            describeCertificateFailures(failureFlags)};
 }
 
 /// Records why the server's certificate failed verification, and refuses to trust it.
 svn_error_t *rejectUntrustedCertificate(void **credentials, void **iterationBaton, void *baton,
-                                        apr_hash_t *parameters, const char *, apr_pool_t *)
+                                        apr_hash_t *authParameters, const char *, apr_pool_t *)
 {
     auto &authState = *static_cast<SvnAuthState *>(baton);
     const auto *info = static_cast<const svn_auth_ssl_server_cert_info_t *>(
-        svn_hash_gets(parameters, SVN_AUTH_PARAM_SSL_SERVER_CERT_INFO));
+        svn_hash_gets(authParameters, SVN_AUTH_PARAM_SSL_SERVER_CERT_INFO));
     const auto *failures = static_cast<const apr_uint32_t *>(
-        svn_hash_gets(parameters, SVN_AUTH_PARAM_SSL_SERVER_FAILURES));
+        svn_hash_gets(authParameters, SVN_AUTH_PARAM_SSL_SERVER_FAILURES));
     if (info != nullptr && failures != nullptr)
         authState.untrustedCertificate = toSvnCertificate(*info, *failures);
     *iterationBaton = nullptr;

@@ -15,8 +15,8 @@ struct SvnCertificate {
     QString validFrom;
     QString validUntil;
     /// The SHA-256 fingerprint, in the form "AB:CD:...".
-    QString sha256;
-    QString sha1;
+    QString sha256Fingerprint;
+    QString sha1Fingerprint;
     /// The translated reasons why the certificate is not trusted.
     QStringList failures;
 };

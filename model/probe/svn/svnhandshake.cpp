@@ -13,9 +13,9 @@ namespace {
 constexpr qsizetype kMaxSvnGreetingLength = 4096;
 constexpr qsizetype kMaxHttpHeaderLength = qsizetype(16) * 1024;
 /// The number of bytes that are read to identify an unexpected protocol.
-constexpr qsizetype kProtocolDetectionBytes = 60;
+constexpr qsizetype kProtocolDetectionByteCount = 60;
 
-QString protocolOfScheme(const QString &scheme)
+QString protocolDisplayName(const QString &scheme)
 {
     if (scheme == "svn"_L1)
         return u"Subversion"_s;
@@ -24,7 +24,7 @@ QString protocolOfScheme(const QString &scheme)
 
 /// Reads the server's first response into `bytes`. Returns false if the response does not start as
 /// the URL's scheme requires.
-bool readFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
+bool readExpectedFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
 {
     if (target.scheme == "https"_L1) {
         bytes = socket.write(tlsClientHello()) ? socket.read(2) : QByteArray();
@@ -53,12 +53,12 @@ QString wrongProtocolHint(const SvnTarget &target, const QByteArray &bytes)
     return Text::tr("Check scheme and port. svnserve usually has port 3690, web servers 80 or 443");
 }
 
-QString httpHeaderValue(const QString &httpHead, QLatin1StringView name)
+QString httpHeaderValue(const QString &statusLineAndHeaders, QLatin1StringView name)
 {
     const QRegularExpression headerPattern(u"^%1:[ \\t]*([^\\r\\n]*)"_s.arg(name),
                                            QRegularExpression::MultilineOption |
                                                QRegularExpression::CaseInsensitiveOption);
-    return headerPattern.match(httpHead).captured(1).trimmed();
+    return headerPattern.match(statusLineAndHeaders).captured(1).trimmed();
 }
 
 } // namespace
@@ -73,17 +73,17 @@ bool isSvnGreeting(const QByteArray &bytes)
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes)
 {
     static const QRegularExpression pattern(u"\\AHTTP/1\\.[01] (\\d{3})\\b"_s);
-    const QString httpHead = QString::fromLatin1(bytes);
-    const QRegularExpressionMatch match = pattern.match(httpHead);
-    if (!match.hasMatch() || !httpHead.contains(u"\r\n\r\n"_s))
+    const QString statusLineAndHeaders = QString::fromLatin1(bytes);
+    const QRegularExpressionMatch match = pattern.match(statusLineAndHeaders);
+    if (!match.hasMatch() || !statusLineAndHeaders.contains(u"\r\n\r\n"_s))
         return {};
     static const QRegularExpression basicAuthPattern(u"^WWW-Authenticate:.*\\bBasic\\b"_s,
                                                      QRegularExpression::MultilineOption |
                                                          QRegularExpression::CaseInsensitiveOption);
     const int status = match.captured(1).toInt();
-    return HttpHead{status, httpHeaderValue(httpHead, "Server"_L1),
-                    httpHeaderValue(httpHead, "Date"_L1),
-                    status == 401 && !httpHead.contains(basicAuthPattern)};
+    return HttpHead{status, httpHeaderValue(statusLineAndHeaders, "Server"_L1),
+                    httpHeaderValue(statusLineAndHeaders, "Date"_L1),
+                    status == 401 && !statusLineAndHeaders.contains(basicAuthPattern)};
 }
 
 QString extractSvnVersion(const QString &server)
@@ -128,20 +128,21 @@ QByteArray tlsClientHello()
 
 ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun &run)
 {
-    const QString protocol = protocolOfScheme(target.scheme);
+    const QString protocol = protocolDisplayName(target.scheme);
     ProbeSocket socket(run, target.host, target.port);
     QByteArray bytes;
     const bool hasExpectedPrefix =
-        socket.connectToHost() && readFirstResponse(socket, target, bytes);
+        socket.connectToHost() && readExpectedFirstResponse(socket, target, bytes);
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(protocol));
     if (hasExpectedPrefix && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
         return SvnHandshake{socket.address(), {}, {}};
-    if (const std::optional<HttpHead> httpHead = parseHttpHead(bytes);
-        hasExpectedPrefix && httpHead)
-        return SvnHandshake{socket.address(), *httpHead, QDateTime::currentDateTimeUtc()};
+    if (const std::optional<HttpHead> statusLineAndHeaders = parseHttpHead(bytes);
+        hasExpectedPrefix && statusLineAndHeaders)
+        return SvnHandshake{socket.address(), *statusLineAndHeaders,
+                            QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
-        bytes += socket.readSome(kProtocolDetectionBytes);
+        bytes += socket.readSome(kProtocolDetectionByteCount);
     return tl::unexpected(ProbeFault{Text::tr("%1 does not use %2: %3")
                                          .arg(formatHostAndPort(target.host, target.port), protocol,
                                               describeUnexpectedResponse(bytes, run)),

@@ -10,8 +10,8 @@
 
 namespace das {
 
-/// Returns whether `bytes` are an svnserve greeting, such as "( success ( 2 2 ( ) ( edit-pipeline )
-/// ) ) ".
+/// Returns whether `bytes` are the greeting that svnserve sends to a new client, for example:
+/// "( success ( 2 2 ( ) ( edit-pipeline ) ) ) "
 bool isSvnGreeting(const QByteArray &bytes);
 
 /// The status code and selected headers of an HTTP response.
@@ -21,7 +21,8 @@ struct HttpHead {
     QString server;
     /// The unparsed Date header, which gives the time of the server's clock.
     QString date;
-    /// True if the server requires authentication (status 401) and does not offer HTTP Basic.
+    /// True if HTTP Basic authentication must not be used: the server requires authentication
+    /// (status 401), but its WWW-Authenticate headers do not offer Basic.
     bool forbidsBasicAuth = false;
 
     bool operator==(const HttpHead &) const = default;

@@ -46,7 +46,7 @@ public:
           m_target(target),
           m_user(plan.user),
           m_session(run, target, {plan.user.toUtf8(), password.toUtf8()},
-                    plan.appendTenantId ? superTenantFolder() : QString())
+                    plan.appendTenantId ? defaultTenantFolder() : QString())
     {
     }
 
@@ -58,6 +58,7 @@ private:
     ProbeFault describeFailure(const QString &check) const;
     bool checkServerResponds();
     bool checkCertificateAndSignIn();
+    /// Reports whether the user may read the repository. Returns false if the test cannot continue.
     bool checkReadAccess();
     void reportCertificate();
     void reportRepositoryInfo();
@@ -149,26 +150,26 @@ bool SvnConnectionTest::checkReadAccess()
         return false;
     }
     reportRepositoryInfo();
-    if (!m_session.tryListFolder(m_repository)) {
+    if (!m_session.listCheckoutFolder(m_repository)) {
         m_run.failAndSkipRemaining(kReadCheckId, describeFailure(kReadCheckId),
                                    Text::tr("Not tested: cannot read"));
         return false;
     }
-    const QJsonObject facts{{u"missingFolders"_s, m_repository.missingFolders.join(u'/')},
-                            {u"isFilled"_s, m_repository.hasFiles}};
-    // Warns if the repository already contains files, because they will overwrite the local files
-    // of the same names when a node first synchronizes with Subversion.
-    if (m_repository.hasFiles)
+    const QJsonObject facts{{u"missingFolders"_s, m_repository.missingCheckoutFolders.join(u'/')},
+                            {u"isFilled"_s, m_repository.checkoutFolderHasFiles}};
+    // Existing files in the repository deserve a warning. When a node first synchronizes with
+    // Subversion, they overwrite the node's local files of the same names.
+    if (m_repository.checkoutFolderHasFiles)
         m_run.report(kReadCheckId, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
                      Text::tr("Use an empty folder for a new cluster"), facts);
     else
         m_run.report(kReadCheckId, ProbeStatus::Passed,
-                     m_repository.missingFolders.isEmpty()
+                     m_repository.missingCheckoutFolders.isEmpty()
                          ? Text::tr("The user can read")
                          : Text::tr("The user can read. The node that commits creates %1")
-                               .arg(m_run.redacted(m_repository.missingFolders.join(u'/'))),
+                               .arg(m_run.redacted(m_repository.missingCheckoutFolders.join(u'/'))),
                      {}, facts);
     return true;
 }
@@ -209,9 +210,9 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
     case SvnFailure::UserRequired:
     case SvnFailure::Forbidden:
         return svnAccessFault(check, m_user,
-                              m_repository.missingFolders.isEmpty()
+                              m_repository.missingCheckoutFolders.isEmpty()
                                   ? QString()
-                                  : m_run.redacted(m_target.url + u'/' + superTenantFolder()));
+                                  : m_run.redacted(m_target.url + u'/' + defaultTenantFolder()));
     case SvnFailure::NotFound:
         return {Text::tr("No repository at %1").arg(m_run.redacted(m_target.url)),
                 Text::tr("Check the path of the URL. It starts with the name of the repository")};
@@ -248,15 +249,16 @@ void SvnConnectionTest::reportCertificate()
                             {u"issuer"_s, m_run.redacted(certificate.issuer)},
                             {u"validFrom"_s, certificate.validFrom},
                             {u"validUntil"_s, certificate.validUntil},
-                            {u"sha256"_s, certificate.sha256},
-                            {u"sha1"_s, certificate.sha1},
+                            {u"sha256"_s, certificate.sha256Fingerprint},
+                            {u"sha1"_s, certificate.sha1Fingerprint},
                             {u"failures"_s, QJsonArray::fromStringList(certificate.failures)}};
     m_run.report(kCertificateCheckId, ProbeStatus::Warned,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
                      .arg(certificate.failures.join(", "_L1), m_run.redacted(certificate.subject),
                           m_run.redacted(certificate.issuer), certificate.validFrom,
-                          certificate.validUntil, certificate.sha256, certificate.sha1),
+                          certificate.validUntil, certificate.sha256Fingerprint,
+                          certificate.sha1Fingerprint),
                  Text::tr("The nodes accept it, but this test does not. Add its issuer to the "
                           "trusted certificates of this computer to test the rest"),
                  facts);
@@ -280,7 +282,7 @@ void SvnConnectionTest::reportServerVersion()
 {
     const QString reportedVersion = extractSvnVersion(m_handshake.http.server);
     const QString version =
-        reportedVersion.isEmpty() ? m_session.minimumServerVersion() : reportedVersion;
+        reportedVersion.isEmpty() ? m_session.queryMinimumServerVersion() : reportedVersion;
     if (version.isEmpty())
         return m_run.report(kSvnVersionCheckId, ProbeStatus::Skipped,
                             Text::tr("The version of the server is unknown"));

@@ -41,8 +41,8 @@ bool errorChainContains(svn_error_t *error, std::initializer_list<apr_status_t> 
         codes, [error](apr_status_t code) { return svn_error_find_cause(error, code) != nullptr; });
 }
 
-/// Returns whether the error chain contains ENOENT, which mod_dav_svn sends if the repository's
-/// folder does not exist.
+/// Returns whether `error` or one of its causes is "No such file or directory". Apache's Subversion
+/// module (mod_dav_svn) sends that error if the repository's folder does not exist.
 bool isNoSuchFile(const svn_error_t *error)
 {
     while (error != nullptr && !APR_STATUS_IS_ENOENT(error->apr_err))
@@ -102,8 +102,8 @@ SvnSession::~SvnSession()
     svn_pool_destroy(m_pool);
 }
 
-/// Returns true if the current libsvn operation has run out of time. Aborting a commit never times
-/// out here, so that no stale transaction is left on the server.
+/// Returns true if the current libsvn operation has run out of time. Always returns false while a
+/// commit is being aborted, so that no stale transaction is left on the server.
 bool SvnSession::isTimeUp() const
 {
     switch (m_phase) {
@@ -120,7 +120,7 @@ bool SvnSession::isTimeUp() const
 
 /// Returns true if `error` is null. Otherwise records the failure and its text, frees `error` and
 /// returns false.
-bool SvnSession::succeededOrRecordError(svn_error_t *error)
+bool SvnSession::checkSvnResult(svn_error_t *error)
 {
     if (error == nullptr)
         return true;
@@ -179,22 +179,22 @@ svn_ra_callbacks2_t *SvnSession::callbacks()
                    : SVN_NO_ERROR;
     };
     if (m_target.scheme == "svn"_L1)
-        m_tunnel.install(*callbacks);
+        m_tunnel.registerCallbacks(*callbacks);
     return callbacks;
 }
 
 /// Moves the session URL up the folder tree until it points to an existing folder. Records the
 /// missing folders in `repository`.
-bool SvnSession::reparentToExistingFolder(SvnRepository &repository)
+bool SvnSession::moveToExistingAncestor(SvnRepository &repository)
 {
     const auto revision = svn_revnum_t(repository.revision);
     while (true) {
         svn_node_kind_t kind = svn_node_none;
         const char *url = nullptr;
         const char *root = nullptr;
-        if (!succeededOrRecordError(svn_ra_check_path(m_session, "", revision, &kind, m_pool)) ||
-            !succeededOrRecordError(svn_ra_get_session_url(m_session, &url, m_pool)) ||
-            !succeededOrRecordError(svn_ra_get_repos_root2(m_session, &root, m_pool)))
+        if (!checkSvnResult(svn_ra_check_path(m_session, "", revision, &kind, m_pool)) ||
+            !checkSvnResult(svn_ra_get_session_url(m_session, &url, m_pool)) ||
+            !checkSvnResult(svn_ra_get_repos_root2(m_session, &root, m_pool)))
             return false;
         if (kind == svn_node_dir)
             return true;
@@ -202,20 +202,19 @@ bool SvnSession::reparentToExistingFolder(SvnRepository &repository)
             m_failure = SvnFailure::NotFound;
             return false;
         }
-        repository.missingFolders.prepend(
+        repository.missingCheckoutFolders.prepend(
             QString::fromUtf8(svn_path_uri_decode(svn_uri_basename(url, m_pool), m_pool)));
-        if (!succeededOrRecordError(
-                svn_ra_reparent(m_session, svn_uri_dirname(url, m_pool), m_pool)))
+        if (!checkSvnResult(svn_ra_reparent(m_session, svn_uri_dirname(url, m_pool), m_pool)))
             return false;
     }
 }
 
-/// Makes changes that test write access, in a transaction that is never committed: creates the
-/// missing folders and sets a Subversion property.
+/// Tests write access inside a transaction that is never committed, by creating the missing folders
+/// and setting a Subversion property.
 ///
-/// The property is needed because an HTTP server checks write access to a folder only when the
-/// folder changes. With the older HTTP protocol that DAS uses, creating a folder also needs write
-/// access to its parent.
+/// An HTTP server checks write access to a folder only when the folder changes, and setting the
+/// property is such a change. With the older HTTP protocol that DAS uses, creating a folder also
+/// needs write access to its parent.
 svn_error_t *SvnSession::makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
                                                 const SvnRepository &repository)
 {
@@ -223,17 +222,17 @@ svn_error_t *SvnSession::makeTrialCommitChanges(const svn_delta_editor_t &editor
     QList<void *> openFolderHandles{nullptr};
     SVN_ERR(editor.open_root(editBaton, svn_revnum_t(repository.revision), m_pool,
                              &openFolderHandles.last()));
-    if (m_target.scheme != "svn"_L1 || repository.missingFolders.isEmpty())
+    if (m_target.scheme != "svn"_L1 || repository.missingCheckoutFolders.isEmpty())
         SVN_ERR(editor.change_dir_prop(openFolderHandles.last(), "das-setup:test", value, m_pool));
     QByteArray path;
-    for (const QString &name : repository.missingFolders) {
+    for (const QString &name : repository.missingCheckoutFolders) {
         path += (path.isEmpty() ? "" : "/") + name.toUtf8();
         void *newFolderBaton = nullptr;
         SVN_ERR(editor.add_directory(path.constData(), openFolderHandles.last(), nullptr,
                                      SVN_INVALID_REVNUM, m_pool, &newFolderBaton));
         openFolderHandles.append(newFolderBaton);
     }
-    if (!repository.missingFolders.isEmpty())
+    if (!repository.missingCheckoutFolders.isEmpty())
         SVN_ERR(editor.change_dir_prop(openFolderHandles.last(), "das-setup:test", value, m_pool));
     while (!openFolderHandles.isEmpty())
         SVN_ERR(editor.close_directory(openFolderHandles.takeLast(), m_pool));
@@ -255,11 +254,11 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
     const QByteArray url = ((isHttp ? m_target.url : m_tunnel.url()) + folderSuffix).toUtf8();
     const char *canonicalUrl = nullptr;
     const char *redirectUrl = nullptr;
-    if (!succeededOrRecordError(
+    if (!checkSvnResult(
             svn_uri_canonicalize_safe(&canonicalUrl, nullptr, url.constData(), m_pool, m_pool)) ||
-        !succeededOrRecordError(svn_ra_open5(&m_session, &redirectUrl, nullptr, canonicalUrl,
-                                             nullptr, callbacks(), this,
-                                             createConfiguration(forbidsBasicAuth), m_pool)))
+        !checkSvnResult(svn_ra_open5(&m_session, &redirectUrl, nullptr, canonicalUrl, nullptr,
+                                     callbacks(), this, createConfiguration(forbidsBasicAuth),
+                                     m_pool)))
         return false;
     if (redirectUrl == nullptr)
         return true;
@@ -275,26 +274,27 @@ bool SvnSession::readRepositoryInfo(SvnRepository &repository)
     const char *root = nullptr;
     const char *uuid = nullptr;
     svn_revnum_t revision = SVN_INVALID_REVNUM;
-    if (!succeededOrRecordError(svn_ra_get_repos_root2(m_session, &root, m_pool)) ||
-        !succeededOrRecordError(svn_ra_get_uuid2(m_session, &uuid, m_pool)) ||
-        !succeededOrRecordError(svn_ra_get_latest_revnum(m_session, &revision, m_pool)))
+    if (!checkSvnResult(svn_ra_get_repos_root2(m_session, &root, m_pool)) ||
+        !checkSvnResult(svn_ra_get_uuid2(m_session, &uuid, m_pool)) ||
+        !checkSvnResult(svn_ra_get_latest_revnum(m_session, &revision, m_pool)))
         return false;
     repository.root = QString::fromUtf8(root);
     if (m_target.scheme == "svn"_L1)
         repository.root.replace(0, repository.root.indexOf(u':'), m_target.scheme);
     repository.uuid = QString::fromUtf8(uuid);
     repository.revision = revision;
-    return reparentToExistingFolder(repository);
+    return moveToExistingAncestor(repository);
 }
 
-bool SvnSession::tryListFolder(SvnRepository &repository)
+bool SvnSession::listCheckoutFolder(SvnRepository &repository)
 {
     apr_hash_t *folderEntries = nullptr;
-    if (!succeededOrRecordError(svn_ra_get_dir2(m_session, &folderEntries, nullptr, nullptr, "",
-                                                svn_revnum_t(repository.revision), SVN_DIRENT_KIND,
-                                                m_pool)))
+    if (!checkSvnResult(svn_ra_get_dir2(m_session, &folderEntries, nullptr, nullptr, "",
+                                        svn_revnum_t(repository.revision), SVN_DIRENT_KIND,
+                                        m_pool)))
         return false;
-    repository.hasFiles = repository.missingFolders.isEmpty() && apr_hash_count(folderEntries) > 0;
+    repository.checkoutFolderHasFiles =
+        repository.missingCheckoutFolders.isEmpty() && apr_hash_count(folderEntries) > 0;
     return true;
 }
 
@@ -310,17 +310,16 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
     };
     m_phase = Phase::Committing;
     bool isCommitAllowed =
-        succeededOrRecordError(svn_ra_get_commit_editor3(m_session, &editor, &editBaton,
-                                                         revisionProperties, onCommitted, nullptr,
-                                                         nullptr, FALSE, m_pool)) &&
-        succeededOrRecordError(makeTrialCommitChanges(*editor, editBaton, repository));
+        checkSvnResult(svn_ra_get_commit_editor3(m_session, &editor, &editBaton, revisionProperties,
+                                                 onCommitted, nullptr, nullptr, FALSE, m_pool)) &&
+        checkSvnResult(makeTrialCommitChanges(*editor, editBaton, repository));
     m_phase = Phase::Aborting;
     if (editor != nullptr) {
         svn_error_t *const error = editor->abort_edit(editBaton, m_pool);
-        // svnserve reports denied write access only when the commit is aborted, so an error here
-        // means that the user may not commit.
+        // svnserve delays its "access denied" error until the commit is aborted. An error from
+        // abort_edit() therefore means that the user may not commit.
         if (isCommitAllowed)
-            isCommitAllowed = succeededOrRecordError(error);
+            isCommitAllowed = checkSvnResult(error);
         else
             svn_error_clear(error);
     }
@@ -328,7 +327,7 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
     return isCommitAllowed;
 }
 
-QString SvnSession::minimumServerVersion()
+QString SvnSession::queryMinimumServerVersion()
 {
     static const QList<std::pair<const char *, QString>> versionByCapability{
         {SVN_RA_CAPABILITY_LIST, u"1.10"_s},
@@ -336,11 +335,11 @@ QString SvnSession::minimumServerVersion()
         {SVN_RA_CAPABILITY_ATOMIC_REVPROPS, u"1.7"_s},
         {SVN_RA_CAPABILITY_MERGEINFO, u"1.5"_s}};
     for (const auto &[capability, version] : versionByCapability) {
-        svn_boolean_t hasCapability = FALSE;
-        if (!succeededOrRecordError(
-                svn_ra_has_capability(m_session, &hasCapability, capability, m_pool)))
+        svn_boolean_t serverHasCapability = FALSE;
+        if (!checkSvnResult(
+                svn_ra_has_capability(m_session, &serverHasCapability, capability, m_pool)))
             return {};
-        if (hasCapability != FALSE)
+        if (serverHasCapability != FALSE)
             return version;
     }
     return u"1.0"_s;

@@ -35,11 +35,11 @@ struct SvnRepository {
     QString root;
     QString uuid;
     qint64 revision = -1;
-    /// The folders that are missing from the path that the nodes check out, outermost first. DAS
-    /// creates them with its first commit.
-    QStringList missingFolders;
+    /// The trailing folders of the nodes' checkout path that do not exist in the repository yet,
+    /// outermost first. DAS creates them with its first commit.
+    QStringList missingCheckoutFolders;
     /// True if the folder that the nodes check out exists and is not empty.
-    bool hasFiles = false;
+    bool checkoutFolderHasFiles = false;
 };
 
 /// A libsvn session whose operations end when the time budget of the ProbeRun expires.
@@ -60,14 +60,14 @@ public:
     /// Reads the root URL, the UUID, the latest revision and the missing folders into `repository`.
     bool readRepositoryInfo(SvnRepository &repository);
     /// Tests read access by listing the checkout folder, or its nearest existing parent. Sets
-    /// `repository.hasFiles`. Returns false on failure.
-    bool tryListFolder(SvnRepository &repository);
+    /// `repository.checkoutFolderHasFiles`. Returns false on failure.
+    bool listCheckoutFolder(SvnRepository &repository);
     /// Tests write access by starting a commit and then aborting it, so nothing is committed. If
     /// the server hangs, a stale transaction may remain, which `svnadmin rmtxns` removes.
     bool tryCommit(const SvnRepository &repository);
-    /// Returns the oldest Subversion version that has the server's capabilities, such as "1.10".
-    /// Returns an empty string on failure.
-    QString minimumServerVersion();
+    /// Queries the server's capabilities and returns the Subversion version that they require at
+    /// least, such as "1.10". The server may be newer. Returns an empty string on failure.
+    QString queryMinimumServerVersion();
 
     /// Returns whether the server requested a user name and password.
     bool wereCredentialsRequested() const { return m_authState.wereCredentialsRequested; }
@@ -83,10 +83,10 @@ private:
     enum class Phase : quint8 { Reading, Committing, Aborting };
 
     bool isTimeUp() const;
-    bool succeededOrRecordError(svn_error_t *error);
+    bool checkSvnResult(svn_error_t *error);
     apr_hash_t *createConfiguration(bool forbidsBasicAuth);
     svn_ra_callbacks2_t *callbacks();
-    bool reparentToExistingFolder(SvnRepository &repository);
+    bool moveToExistingAncestor(SvnRepository &repository);
     svn_error_t *makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
                                         const SvnRepository &repository);
 

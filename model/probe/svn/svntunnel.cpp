@@ -18,12 +18,12 @@ struct SvnTunnel::Connection {
 
     static svn_error_t *readSome(void *baton, char *buffer, apr_size_t *size);
     static svn_error_t *writeAll(void *baton, const char *data, apr_size_t *size);
-    static svn_error_t *hasBytes(void *baton, svn_boolean_t *isAvailable);
+    static svn_error_t *checkDataAvailable(void *baton, svn_boolean_t *isDataAvailable);
 };
 
 namespace {
 
-constexpr auto kTunnelName = "das";
+constexpr auto kTunnelSchemeSuffix = "das";
 
 svn_error_t *toSvnError(const ProbeSocket &socket)
 {
@@ -33,19 +33,19 @@ svn_error_t *toSvnError(const ProbeSocket &socket)
 
 svn_boolean_t matchesTunnelName(void *, const char *name)
 {
-    return std::strcmp(name, kTunnelName) == 0 ? TRUE : FALSE;
+    return std::strcmp(name, kTunnelSchemeSuffix) == 0 ? TRUE : FALSE;
 }
 
 constexpr qsizetype kMaxConnectRequestBytes = qsizetype(16) * 1024;
 
 /// Consumes and accepts an HTTP CONNECT request, as a proxy does. Leaves any other request unread.
 /// Returns false if the request is still incomplete.
-bool handleConnectRequest(QTcpSocket &client)
+bool tryConsumeConnectRequest(QTcpSocket &client)
 {
-    const QByteArray requestStart = client.peek(kMaxConnectRequestBytes);
-    if (!requestStart.startsWith("CONNECT "))
-        return requestStart.size() >= 8;
-    const qsizetype headerEnd = requestStart.indexOf("\r\n\r\n");
+    const QByteArray firstRequestBytes = client.peek(kMaxConnectRequestBytes);
+    if (!firstRequestBytes.startsWith("CONNECT "))
+        return firstRequestBytes.size() >= 8;
+    const qsizetype headerEnd = firstRequestBytes.indexOf("\r\n\r\n");
     if (headerEnd < 0)
         return false;
     client.skip(headerEnd + 4);
@@ -60,15 +60,15 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
     QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
-        auto *readyReadContext = new QObject(server);
-        const auto startForwarding = [client, server, readyReadContext] {
-            if (!handleConnectRequest(*client))
+        auto *readyReadReceiver = new QObject(server);
+        const auto startForwarding = [client, server, readyReadReceiver] {
+            if (!tryConsumeConnectRequest(*client))
                 return;
-            delete readyReadContext;
+            delete readyReadReceiver;
             forwardSocketData(client, server, kMaxSvnConnectionBytes);
             forwardSocketData(server, client, kMaxSvnConnectionBytes);
         };
-        QObject::connect(client, &QTcpSocket::readyRead, readyReadContext, startForwarding);
+        QObject::connect(client, &QTcpSocket::readyRead, readyReadReceiver, startForwarding);
         startForwarding();
     });
     server->connectToHost(address, quint16(port));
@@ -79,21 +79,21 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 /// Implements the read callback of libsvn. A resulting `size` of 0 signals the end of the stream.
 svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size_t *size)
 {
-    auto &self = *static_cast<Connection *>(baton);
-    const QByteArray bytes =
-        self.socket.readSome(std::min<qint64>(qint64(*size), std::max<qint64>(1, self.bytesLeft)));
+    auto &tunnelConnection = *static_cast<Connection *>(baton);
+    const QByteArray bytes = tunnelConnection.socket.readSome(
+        std::min<qint64>(qint64(*size), std::max<qint64>(1, tunnelConnection.bytesLeft)));
     *size = apr_size_t(bytes.size());
-    self.bytesLeft -= bytes.size();
-    if (self.bytesLeft < 0)
+    tunnelConnection.bytesLeft -= bytes.size();
+    if (tunnelConnection.bytesLeft < 0)
         return svn_error_create(SVN_ERR_RA_SVN_MALFORMED_DATA, nullptr, nullptr);
-    if (bytes.isEmpty() && self.socket.failure() != SocketFailure::Closed)
-        return toSvnError(self.socket);
+    if (bytes.isEmpty() && tunnelConnection.socket.failure() != SocketFailure::Closed)
+        return toSvnError(tunnelConnection.socket);
     std::memcpy(buffer, bytes.constData(), *size);
     return SVN_NO_ERROR;
 }
 
-/// Implements the write callback of libsvn. Blocks the SASL mechanisms PLAIN and LOGIN, which
-/// libsvn would accept although they expose the password.
+/// Implements the write callback of libsvn. Refuses to send a sign-in with the SASL mechanism PLAIN
+/// or LOGIN, because both expose the password and libsvn itself would allow them.
 // NOLINTNEXTLINE(readability-non-const-parameter): libsvn's signature
 svn_error_t *SvnTunnel::Connection::writeAll(void *baton, const char *data, apr_size_t *size)
 {
@@ -104,9 +104,9 @@ svn_error_t *SvnTunnel::Connection::writeAll(void *baton, const char *data, apr_
     return socket.write(bytes) ? SVN_NO_ERROR : toSvnError(socket);
 }
 
-svn_error_t *SvnTunnel::Connection::hasBytes(void *baton, svn_boolean_t *isAvailable)
+svn_error_t *SvnTunnel::Connection::checkDataAvailable(void *baton, svn_boolean_t *isDataAvailable)
 {
-    *isAvailable = static_cast<Connection *>(baton)->socket.hasBytes() ? TRUE : FALSE;
+    *isDataAvailable = static_cast<Connection *>(baton)->socket.hasBytes() ? TRUE : FALSE;
     return SVN_NO_ERROR;
 }
 
@@ -116,10 +116,10 @@ SvnTunnel::~SvnTunnel() = default;
 
 QString SvnTunnel::url() const
 {
-    return u"svn+"_s + QLatin1StringView(kTunnelName) + m_target.url.sliced(3);
+    return u"svn+"_s + QLatin1StringView(kTunnelSchemeSuffix) + m_target.url.sliced(3);
 }
 
-void SvnTunnel::install(svn_ra_callbacks2_t &callbacks)
+void SvnTunnel::registerCallbacks(svn_ra_callbacks2_t &callbacks)
 {
     callbacks.check_tunnel_func = matchesTunnelName;
     callbacks.open_tunnel_func = &SvnTunnel::open;
@@ -132,20 +132,20 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
                              int /*port*/, svn_cancel_func_t /*cancel*/, void * /*cancelBaton*/,
                              apr_pool_t *pool)
 {
-    auto &self = *static_cast<SvnTunnel *>(tunnel);
+    auto &tunnelConnection = *static_cast<SvnTunnel *>(tunnel);
     // std::make_unique() cannot be used here, because ProbeSocket can be neither moved nor copied.
-    std::unique_ptr<Connection> connection(
-        new Connection{{self.m_run, self.m_target.host, self.m_target.port}});
+    std::unique_ptr<Connection> connection(new Connection{
+        {tunnelConnection.m_run, tunnelConnection.m_target.host, tunnelConnection.m_target.port}});
     if (!connection->socket.connectToHost())
         return toSvnError(connection->socket);
     *response = svn_stream_create(connection.get(), pool);
     svn_stream_set_read2(*response, &Connection::readSome, nullptr);
-    svn_stream_set_data_available(*response, &Connection::hasBytes);
+    svn_stream_set_data_available(*response, &Connection::checkDataAvailable);
     *request = svn_stream_create(connection.get(), pool);
     svn_stream_set_write(*request, &Connection::writeAll);
     *close = nullptr;
     *closeBaton = nullptr;
-    self.m_connections.push_back(std::move(connection));
+    tunnelConnection.m_connections.push_back(std::move(connection));
     return SVN_NO_ERROR;
 }
 

@@ -25,7 +25,7 @@ public:
     /// Returns the repository URL with the scheme svn+das://, which makes libsvn use the tunnel.
     QString url() const;
     /// Registers this tunnel in `callbacks`. This object must outlive the libsvn session.
-    void install(svn_ra_callbacks2_t &callbacks);
+    void registerCallbacks(svn_ra_callbacks2_t &callbacks);
 
 private:
     static svn_error_t *open(svn_stream_t **request, svn_stream_t **response,

@@ -62,7 +62,7 @@ ProbeResult<SvnTarget> parseSvnUrl(const QString &url)
     return SvnTarget{scheme, parsedUrl.host(), port, parsedUrl.toString(QUrl::FullyEncoded)};
 }
 
-QString superTenantFolder()
+QString defaultTenantFolder()
 {
     return u"-1234"_s;
 }

@@ -26,6 +26,6 @@ ProbeResult<SvnTarget> parseSvnUrl(const QString &url);
 
 /// Returns the name of the repository folder that holds the artifacts of the super tenant, which is
 /// WSO2's default tenant (facts: subversion, repository).
-QString superTenantFolder();
+QString defaultTenantFolder();
 
 } // namespace das

@@ -1,4 +1,4 @@
-# Builds the code that protoc generates from the .proto files in this folder. Our warnings do not apply to it.
+# Builds the code that protoc generates from the .proto files in this folder. The compiler warning flags of this project do not apply to it.
 find_package(Protobuf REQUIRED)
 
 add_library(das_wire STATIC
