@@ -66,7 +66,7 @@ set(sources
     home/home.cpp
     change/cipheraliases.cpp
     change/computechanges.cpp
-    change/fileediting.cpp
+    change/fileeditor.cpp
     change/leftbehind.cpp
     change/linediff.cpp
     change/peerfiles.cpp

@@ -17,8 +17,8 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 {
     return {{u"node"_s, nodeId},
             {u"path"_s, file.path},
-            {u"added"_s, diff.added},
-            {u"removed"_s, diff.removed},
+            {u"added"_s, diff.addedLineCount},
+            {u"removed"_s, diff.removedLineCount},
             {u"diff"_s, diff.unified}};
 }
 
@@ -28,7 +28,7 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
                                 const DiffPathPrefixes &pathPrefixes) {
-        const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, pathPrefixes);
+        const FileDiff diff = unifiedDiff(nodeId, file, PasswordVisibility::Masked, pathPrefixes);
         if (diff.unified.isEmpty())
             return;
         QJsonObject object = toJson(nodeId, file, diff);
@@ -111,7 +111,7 @@ void runDiff(CommandContext &context)
                    const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
-                diffs.append(nodeDiffs->diffFor(node.nodeId, file));
+                diffs.append(nodeDiffs->cachedUnifiedDiff(node.nodeId, file));
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };

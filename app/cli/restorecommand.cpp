@@ -54,7 +54,7 @@ void refuse(const QList<EditedFile> &edited, CommandContext &context)
 {
     for (const EditedFile &file : edited) {
         const FileChange change{file.path, file.current, file.saved, 0644, false, false, {}};
-        context.printText(diffOf(file.home, change, Passwords::Masked).unified);
+        context.printText(unifiedDiff(file.home, change, PasswordVisibility::Masked).unified);
         context.printMessage(file.home + u'/' + file.path + u": "_s +
                              Text::tr("was edited after the last deployment"));
     }

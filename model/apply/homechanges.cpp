@@ -86,7 +86,7 @@ bool onlyReordersLines(const FileChange &change)
 
 } // namespace
 
-Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &node,
+Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const NodePlan &node,
                                   const PackSource &home)
 {
     Result<QList<WrittenFile>> deployedFiles = writtenFiles(node.home);

@@ -12,7 +12,7 @@ namespace das {
 /// change with empty new content removes the file.
 ///
 /// This function replaces the pack of `changeBuilder`, so call setPack() before reusing it.
-Result<NodeChanges> changesOfHome(PackChanges &changeBuilder, const NodePlan &node,
+Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const NodePlan &node,
                                   const PackSource &home);
 
 } // namespace das

@@ -1,6 +1,6 @@
 #include "change/cipheraliases.h"
 
-#include "change/fileediting.h"
+#include "change/fileeditor.h"
 #include "document/ciphertext.h"
 #include "document/propertiesedit.h"
 #include "document/secretvalues.h"
@@ -92,10 +92,10 @@ Result<CipherAlias> parseCipherAlias(const Property &property, const PropertiesF
     if (file.startsWith(u'/'))
         file.remove(0, 1);
     const QString xpath = property.value.sliced(xpathBegin, commaIndex - xpathBegin);
-    const bool targetsAttribute =
+    const bool isPasswordInAttribute =
         xpath.endsWith(u']') && property.value.sliced(commaIndex + 1).trimmed() == "true"_L1;
     return CipherAlias{property.key, propertiesFile.lineOf(property), file, xpath,
-                       targetsAttribute ? xpath.section(u"[@"_s, -1).chopped(1) : QString()};
+                       isPasswordInAttribute ? xpath.section(u"[@"_s, -1).chopped(1) : QString()};
 }
 
 /// Caches the parsed XML files to which the Secure Vault aliases refer.
@@ -184,11 +184,11 @@ bool hasSecretAlias(const pugi::xml_node &element)
 /// Replaces each matched password in the XML document with the placeholder text that ciphertool.sh
 /// writes, and returns the distinct old passwords. Skips passwords that are already in Secure
 /// Vault.
-QStringList replacePasswordsWithPlaceholder(const pugi::xpath_node_set &matches,
+QStringList replacePasswordsWithPlaceholder(const pugi::xpath_node_set &passwordElements,
                                             const QString &attribute)
 {
     QStringList passwords;
-    for (const pugi::xpath_node &match : matches) {
+    for (const pugi::xpath_node &match : passwordElements) {
         const pugi::xml_node element = match.node();
         pugi::xml_attribute passwordAttribute = element.attribute(attribute.toUtf8().constData());
         const QString currentPassword = QString::fromUtf8(
@@ -204,15 +204,15 @@ QStringList replacePasswordsWithPlaceholder(const pugi::xpath_node_set &matches,
     return passwords;
 }
 
-/// Replaces the password that `alias` points to with a placeholder, and returns the old password.
-/// The list is empty if the password is already in Secure Vault.
+/// Replaces the password that `alias` points to with a placeholder. Returns a list with the old
+/// password as its only item, or an empty list if the password is already in Secure Vault.
 ///
 /// Fails if the XML file is missing or unreadable, or if the alias's XPath is unsupported, matches
 /// nothing or matches different passwords.
-Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString &cipherToolPath,
-                                         XmlDocumentCache &documents)
+Result<QStringList> takeAliasedPassword(const CipherAlias &alias, const QString &cipherToolPath,
+                                        XmlDocumentCache &xmlDocuments)
 {
-    const Result<pugi::xml_document *> document = documents.load(alias.file);
+    const Result<pugi::xml_document *> document = xmlDocuments.load(alias.file);
     if (!document)
         return tl::unexpected(document.error());
     if (*document == nullptr)
@@ -224,13 +224,14 @@ Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString
         return fail(Text::tr("the XPath of %1 is not supported; use a plain path to the element")
                         .arg(alias.name),
                     cipherToolPath, alias.line);
-    const pugi::xpath_node_set matches = selectNodes(**document, alias.xpath);
-    if (matches.empty())
+    const pugi::xpath_node_set passwordElements = selectNodes(**document, alias.xpath);
+    if (passwordElements.empty())
         return fail(Text::tr("the XPath of %1 matches nothing in %2; correct or remove the line. "
                              "Otherwise ciphertool.sh fails")
                         .arg(alias.name, alias.file),
                     cipherToolPath, alias.line);
-    const QStringList passwords = replacePasswordsWithPlaceholder(matches, alias.attribute);
+    const QStringList passwords =
+        replacePasswordsWithPlaceholder(passwordElements, alias.attribute);
     if (passwords.size() > 1)
         return fail(Text::tr("the XPath of %1 matches different passwords in %2; use a separate "
                              "alias and path for each")
@@ -240,8 +241,8 @@ Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString
 }
 
 /// Fails unless cipher-tool.properties and cipher-text.properties contain the same aliases.
-Result<> checkAliasesMatch(const PropertiesFile &cipherToolFile,
-                           const PropertiesFile &cipherTextFile)
+Result<> requireSameAliases(const PropertiesFile &cipherToolFile,
+                            const PropertiesFile &cipherTextFile)
 {
     for (const Property &property : cipherToolFile.properties) {
         if (!cipherTextFile.keys.contains(property.key))
@@ -265,24 +266,24 @@ Result<> checkAliasesMatch(const PropertiesFile &cipherToolFile,
 /// (facts: vault, ciphertool.sh).
 Result<QList<EditOp>> planPasswordStorageEdits(const PropertiesFile &cipherToolFile,
                                                const PropertiesFile &cipherTextFile,
-                                               XmlDocumentCache &documents)
+                                               XmlDocumentCache &xmlDocuments)
 {
     QList<EditOp> editOps;
     for (const Property &property : cipherToolFile.properties) {
         const Result<CipherAlias> alias = parseCipherAlias(property, cipherToolFile);
         if (!alias)
             return tl::unexpected(alias.error());
-        const Result<QStringList> passwords =
-            extractAliasPassword(*alias, cipherToolFile.source.file(), documents);
-        if (!passwords)
-            return tl::unexpected(passwords.error());
-        if (passwords->isEmpty() || isEncrypted(cipherTextFile.source, alias->name))
+        const Result<QStringList> oldPasswords =
+            takeAliasedPassword(*alias, cipherToolFile.source.file(), xmlDocuments);
+        if (!oldPasswords)
+            return tl::unexpected(oldPasswords.error());
+        if (oldPasswords->isEmpty() || isEncrypted(cipherTextFile.source, alias->name))
             continue;
         EditOp &op = editOps.emplaceBack();
         op.id = u"vault.text.found"_s;
         op.verb = EditVerb::Uncomment;
         op.location = alias->name;
-        op.value = passwords->first();
+        op.value = oldPasswords->first();
         op.secret = true;
         op.reason = u"The password, until ciphertool.sh has encrypted it"_s;
     }
@@ -293,12 +294,12 @@ Result<QList<EditOp>> planPasswordStorageEdits(const PropertiesFile &cipherToolF
 /// store that has none yet (facts: vault, aliases).
 Result<QList<EditOp>> planUserStoreAliasEdits(const ProductProfile &profile,
                                               const PropertiesFile &cipherToolFile,
-                                              XmlDocumentCache &documents)
+                                              XmlDocumentCache &xmlDocuments)
 {
     const QString folder = profile.analyticsFolder();
     const QString file =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1) + u"/user-mgt.xml"_s;
-    const Result<pugi::xml_document *> document = documents.load(file);
+    const Result<pugi::xml_document *> document = xmlDocuments.load(file);
     if (!document)
         return tl::unexpected(document.error());
     QList<EditOp> editOps;
@@ -322,7 +323,7 @@ Result<QList<EditOp>> planUserStoreAliasEdits(const ProductProfile &profile,
 /// Adds a note that lists the secrets that ciphertool.sh will not encrypt, such as
 /// "axis2.xml: secretKey".
 void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pack,
-                            const XmlDocumentCache &documents, NodeChanges &changes)
+                            const XmlDocumentCache &xmlDocuments, NodeChanges &changes)
 {
     QStringList paths;
     for (const FileChange &file : changes.files)
@@ -335,7 +336,7 @@ void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pac
     for (const QString &path : std::as_const(paths)) {
         for (const QString &name : path.endsWith("/cipher-text.properties"_L1)
                                        ? QStringList()
-                                       : secretNamesIn(documents.bytes(path)))
+                                       : secretNamesIn(xmlDocuments.bytes(path)))
             unencryptedSecretLabels.append(path.section(u'/', -1) + u": "_s + name);
     }
     if (!unencryptedSecretLabels.isEmpty())
@@ -345,11 +346,11 @@ void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pac
 }
 
 /// Applies `editOps` to a properties file and stores the file's new contents in `changes`.
-Result<> addPropertyEdits(DocumentKind kind, const QString &path,
-                          const PropertiesFile &propertiesFile, const QList<EditOp> &editOps,
-                          const PackSource &pack, NodeChanges &changes)
+Result<> applyAndRecordEdits(DocumentKind kind, const QString &path,
+                             const PropertiesFile &propertiesFile, const QList<EditOp> &editOps,
+                             const PackSource &pack, NodeChanges &changes)
 {
-    const Result<EditedBytes> editResult = FileEditing(kind, propertiesFile.source).apply(editOps);
+    const Result<EditedBytes> editResult = FileEditor(kind, propertiesFile.source).apply(editOps);
     if (!editResult)
         return tl::unexpected(editResult.error());
     if (editResult->changes.isEmpty())
@@ -359,9 +360,14 @@ Result<> addPropertyEdits(DocumentKind kind, const QString &path,
         const Result<std::optional<PackFile>> originalFile = pack.read(path);
         if (!originalFile)
             return tl::unexpected(originalFile.error());
-        const PackFile original = originalFile->value_or(PackFile());
-        file = changes.files.insert(
-            file, {path, original.bytes, {}, original.mode & 0600, !*originalFile, false, {}});
+        const PackFile fileBeforeChange = originalFile->value_or(PackFile());
+        file = changes.files.insert(file, {path,
+                                           fileBeforeChange.bytes,
+                                           {},
+                                           fileBeforeChange.mode & 0600,
+                                           !*originalFile,
+                                           false,
+                                           {}});
     }
     file->after = editResult->bytes;
     file->changes.append(editResult->changes);
@@ -384,12 +390,12 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
     const QString securityFolder = profile.configuration + u"/security/"_s;
     const QString cipherToolPath = securityFolder + u"cipher-tool.properties"_s;
     const QString cipherTextPath = securityFolder + u"cipher-text.properties"_s;
-    XmlDocumentCache documents(pack, changes, profile.analyticsFolder());
+    XmlDocumentCache xmlDocuments(pack, changes, profile.analyticsFolder());
     const auto addUserStoreAliases = [&](const PropertiesFile &cipherToolFile) {
-        return planUserStoreAliasEdits(profile, cipherToolFile, documents)
+        return planUserStoreAliasEdits(profile, cipherToolFile, xmlDocuments)
             .and_then([&](const QList<EditOp> &editOps) {
-                return addPropertyEdits(DocumentKind::Properties, cipherToolPath, cipherToolFile,
-                                        editOps, pack, changes);
+                return applyAndRecordEdits(DocumentKind::Properties, cipherToolPath, cipherToolFile,
+                                           editOps, pack, changes);
             });
     };
     if (const Result<> addAliasesResult =
@@ -407,17 +413,17 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
     if (!cipherTextFile)
         return tl::unexpected(cipherTextFile.error());
     const Result<> storeResult =
-        planPasswordStorageEdits(*cipherToolFile, *cipherTextFile, documents)
+        planPasswordStorageEdits(*cipherToolFile, *cipherTextFile, xmlDocuments)
             .and_then([&](const QList<EditOp> &editOps) {
-                return addPropertyEdits(DocumentKind::CipherText, cipherTextPath, *cipherTextFile,
-                                        editOps, pack, changes);
+                return applyAndRecordEdits(DocumentKind::CipherText, cipherTextPath,
+                                           *cipherTextFile, editOps, pack, changes);
             });
     if (!storeResult)
         return storeResult;
-    noteUnencryptedSecrets(profile, pack, documents, changes);
+    noteUnencryptedSecrets(profile, pack, xmlDocuments, changes);
     return readPropertiesFile(pack, changes, cipherTextPath)
         .and_then([&cipherToolFile](const PropertiesFile &propertiesFile) {
-            return checkAliasesMatch(*cipherToolFile, propertiesFile);
+            return requireSameAliases(*cipherToolFile, propertiesFile);
         });
 }
 

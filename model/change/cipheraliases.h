@@ -7,7 +7,7 @@
 
 namespace das {
 
-/// Adds the edits to `changes` that copy the passwords into Secure Vault's cipher-text.properties,
+/// Extends `changes` so that the passwords are copied into Secure Vault's cipher-text.properties,
 /// where WSO2's ciphertool.sh later encrypts them. Also notes which secrets remain plain text.
 ///
 /// Fails if an alias has no password or points to no XML element. These cases are checked here

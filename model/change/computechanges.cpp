@@ -42,13 +42,13 @@ QList<FileEdits> collectEditsPerFile(const ProductProfile &profile, const Facts 
     return files;
 }
 
-/// Returns true if the edits write one of `roleFlags` (the system properties that select the node's
-/// roles) into the file as a Java option.
-bool writesRoleFlags(const FileEdits &file, const QStringList &roleFlags)
+/// Returns true if the edits write one of `roleProperties` (the system properties that select the
+/// node's roles) into the file as a Java option.
+bool writesRoleProperties(const FileEdits &file, const QStringList &roleProperties)
 {
-    return std::ranges::any_of(file.ops, [&roleFlags](const EditOp &op) {
-        // `op.location` has the form "-Dname", but `roleFlags` contains the names without "-D".
-        return op.verb == EditVerb::JavaOption && roleFlags.contains(op.location.mid(2));
+    return std::ranges::any_of(file.ops, [&roleProperties](const EditOp &op) {
+        // `op.location` has the form "-Dname", so skip the "-D" to get the property name.
+        return op.verb == EditVerb::JavaOption && roleProperties.contains(op.location.mid(2));
     });
 }
 
@@ -81,29 +81,30 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
 {
     QList<FileChange> files;
     for (const FileCopyRule &copyRule : profile.copyRules) {
-        for (const TextMap &jarInfo : templateVariables.lists.value(copyRule.loopListName)) {
-            const QString path = copyRule.destinationFolder + u'/' + jarInfo[u"item.fileName"_s];
-            const Result<QByteArray> bytes = readRegularFile(jarInfo[u"item.path"_s]);
+        for (const TextMap &jarVariables : templateVariables.lists.value(copyRule.loopListName)) {
+            const QString path =
+                copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
+            const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
             if (!bytes)
-                return failAt(jarInfo[u"item.where"_s], bytes.error());
+                return failAt(jarVariables[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
             if (!jarOnNode)
                 return tl::unexpected(jarOnNode.error());
             const bool isNew = !jarOnNode->has_value();
             const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
-            // A snapshot (a saved copy of a node's configuration) contains only the names of jars.
-            // If the contents cannot be compared, skip a jar whose name already exists.
+            // Skip a jar that the node already has. A snapshot (a saved copy of a node's
+            // configuration) lists jars without their contents, so there the file name decides.
             if (isNew ? pack.fileNames(copyRule.destinationFolder)
-                            .contains(jarInfo[u"item.fileName"_s])
+                            .contains(jarVariables[u"item.fileName"_s])
                       : existingJarBytes == *bytes)
                 continue;
-            const Change change{copyRule.id,
-                                0,
-                                {},
-                                jarInfo[u"item.fileName"_s],
-                                translateProfileText(copyRule.reason),
-                                false};
-            files.append({path, existingJarBytes, *bytes, 0644, isNew, true, {change}});
+            const Change jarCopyChange{copyRule.id,
+                                       0,
+                                       {},
+                                       jarVariables[u"item.fileName"_s],
+                                       translateProfileText(copyRule.reason),
+                                       false};
+            files.append({path, existingJarBytes, *bytes, 0644, isNew, true, {jarCopyChange}});
         }
     }
     return files;
@@ -150,30 +151,30 @@ Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames 
 }
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or
-/// passwords in the plan. A datasource can hold only one of each.
+/// passwords in the plan. A datasource has only one URL, one user and one password.
 Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
                                      const HomeNames &installedSettings)
 {
-    QMap<QString, QString> databaseKeyByDatasource;
+    QMap<QString, QString> lastDatabaseKeyByDatasource;
     for (const auto &[databaseKey, datasource] :
          installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         if (!templateVariables.satisfies(databaseKey + u".isPlanned"_s))
             continue;
-        const QString otherDatabaseKey =
-            databaseKeyByDatasource.value(datasource.name, databaseKey);
-        databaseKeyByDatasource.insert(datasource.name, databaseKey);
+        const QString previousDatabaseKey =
+            lastDatabaseKeyByDatasource.value(datasource.name, databaseKey);
+        lastDatabaseKeyByDatasource.insert(datasource.name, databaseKey);
         QStringList comparedFieldSuffixes{u".url"_s, u".user"_s};
         if (templateVariables.satisfies(
-                u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, otherDatabaseKey)))
+                u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, previousDatabaseKey)))
             comparedFieldSuffixes.append(u".plainPassword"_s);
         for (const QString &suffix : std::as_const(comparedFieldSuffixes)) {
             if (templateVariables.texts.value(databaseKey + suffix) !=
-                templateVariables.texts.value(otherDatabaseKey + suffix))
+                templateVariables.texts.value(previousDatabaseKey + suffix))
                 return failAt(
                     u"databases/%1/name"_s.arg(databaseKey),
                     {Text::tr(
                          "%1 and %2 share the datasource %3; give both the same database and user")
-                         .arg(u"databases/"_s + otherDatabaseKey, u"databases/"_s + databaseKey,
+                         .arg(u"databases/"_s + previousDatabaseKey, u"databases/"_s + databaseKey,
                               datasource.name)});
         }
     }
@@ -182,8 +183,8 @@ Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
 
 /// Returns the name of a password that the changes need but the user did not provide, or an empty
 /// string if nothing is missing.
-QString missingPasswordName(const Facts &templateVariables, const HomeNames &installedSettings,
-                            const Secrets &secrets, const NodeChanges &changes)
+QString findMissingPasswordName(const Facts &templateVariables, const HomeNames &installedSettings,
+                                const Secrets &secrets, const NodeChanges &changes)
 {
     for (const QString &databaseKey : installedSettings.datasourcesByDatabaseKey.keys()) {
         if (!secrets.contains(kDatabasePasswordName) &&
@@ -202,17 +203,16 @@ QString missingPasswordName(const Facts &templateVariables, const HomeNames &ins
                : QString();
 }
 
-/// Sets `changes.refusalReason` if a changed file contains a new password placeholder.
+/// Sets `changes.refusalReason` if the changes add a password placeholder to a file. Also removes
+/// the changed files from `changes.unchangedFiles`.
 ///
-/// Changes that were computed from a saved copy of a node's configuration contain placeholders
-/// instead of passwords. The node takes the real passwords from its old version of the file, so it
-/// cannot fill in a new placeholder.
-///
-/// Also removes the changed files from `changes.unchanged`.
-void checkSecretPlaceholders(NodeChanges &changes)
+/// A snapshot (a saved copy of a node's configuration) has placeholders instead of passwords. The
+/// node later replaces each placeholder with the password from its old version of the file. For an
+/// added placeholder, the old file has no password.
+void refuseNewSecretPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
-        changes.unchanged->removeIf(
+        changes.unchangedFiles->removeIf(
             [&file](const FileChange &candidate) { return candidate.path == file.path; });
         if (!secretPlaceholdersIn(file.before).contains(secretPlaceholdersIn(file.after)))
             changes.refusalReason = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
@@ -223,29 +223,30 @@ void checkSecretPlaceholders(NodeChanges &changes)
 
 } // namespace
 
-PackChanges::PackChanges(const ProductProfile &profile, const ClusterPlan &plan,
-                         const Secrets &secrets)
+NodeChangeCalculator::NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
+                                           const Secrets &secrets)
     : m_profile(profile),
       m_plan(plan),
       m_secrets(secrets)
 {
 }
 
-void PackChanges::setPack(const PackSource &pack)
+void NodeChangeCalculator::setPack(const PackSource &pack)
 {
     if (m_packReader.setPack(pack))
         return;
-    m_templateVariableBuilder.reset();
+    m_nodeFactsBuilder.reset();
     m_installedSettings.reset();
     m_fileCacheByPath.clear();
     m_jarsToCopy.reset();
 }
 
-Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
+Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
-        if (const Result<> passwordCheck = checkPasswordCharacters(password, name); !passwordCheck)
-            return failAt(planKeyForPassword(name), passwordCheck.error());
+        if (const Result<> validationResult = checkPasswordCharacters(password, name);
+            !validationResult)
+            return failAt(planKeyForPassword(name), validationResult.error());
     }
     const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::KeepExisting;
     if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&
@@ -263,7 +264,7 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
     });
 }
 
-Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
+Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
 {
     if (!m_installedSettings) {
         PackFiles files(m_packReader, m_profile);
@@ -271,22 +272,23 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
         if (files.error())
             return tl::unexpected(*files.error());
         m_installedSettings = home.names;
-        m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
+        m_nodeFactsBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
     }
-    const Facts templateVariables = m_templateVariableBuilder->forNode(node);
-    if (const Result<> datasourceCheck =
+    const Facts templateVariables = m_nodeFactsBuilder->forNode(node);
+    if (const Result<> validationResult =
             checkDatabasePasswords(templateVariables, *m_installedSettings).and_then([&] {
                 return checkSharedDatasourcesAgree(templateVariables, *m_installedSettings);
             });
-        !datasourceCheck)
-        return tl::unexpected(datasourceCheck.error());
-    const QStringList roleFlags = startFlags(m_profile, node.roles);
+        !validationResult)
+        return tl::unexpected(validationResult.error());
+    const QStringList roleProperties = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
     if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
-        changes.unchanged.emplace();
+        changes.unchangedFiles.emplace();
     for (const FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
-        if (const Result<> applyResult = applyEditsToFile(file, roleFlags, changes); !applyResult)
+        if (const Result<> applyResult = applyEditsToFile(file, roleProperties, changes);
+            !applyResult)
             return tl::unexpected(applyResult.error());
     }
     changes.notes += staleSettingNotes(m_profile, m_packReader, templateVariables,
@@ -307,34 +309,35 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
             return tl::unexpected(vaultResult.error());
     }
     if (const QString name =
-            missingPasswordName(templateVariables, *m_installedSettings, m_secrets, changes);
+            findMissingPasswordName(templateVariables, *m_installedSettings, m_secrets, changes);
         !name.isEmpty())
         changes.refusalReason = Text::tr("%1 is missing; use --secrets FILE").arg(name);
-    if (changes.unchanged)
-        checkSecretPlaceholders(changes);
+    if (changes.unchangedFiles)
+        refuseNewSecretPlaceholders(changes);
     return changes;
 }
 
 /// Applies the edits to one configuration file, and records the new contents and any notes for the
 /// user in `nodeChanges`.
-Result<> PackChanges::applyEditsToFile(const FileEdits &file, const QStringList &roleFlags,
-                                       NodeChanges &nodeChanges)
+Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
+                                                const QStringList &roleProperties,
+                                                NodeChanges &nodeChanges)
 {
     const Result<CachedFile *> loadResult = loadFile(file);
     if (!loadResult)
         return tl::unexpected(loadResult.error());
-    const bool hasRoleFlags = writesRoleFlags(file, roleFlags);
+    const bool hasRoleProperties = writesRoleProperties(file, roleProperties);
     CachedFile &cachedFile = **loadResult;
     if (!cachedFile.editor) {
-        nodeChanges.notes.append(missingFileNote(file, hasRoleFlags));
+        nodeChanges.notes.append(missingFileNote(file, hasRoleProperties));
         return {};
     }
-    nodeChanges.launcherHasRoleFlags = nodeChanges.launcherHasRoleFlags || hasRoleFlags;
+    nodeChanges.launcherHasRoleFlags = nodeChanges.launcherHasRoleFlags || hasRoleProperties;
     const Result<EditedBytes> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        // Correct the file name in the error, because the cached editor may have been created for
-        // an identical file in another folder.
+        // Installation folders with identical files share cached FileEditors, so the error may name
+        // the file of another folder. Name the current file instead.
         error.file = m_packReader.describe(file.path);
         return tl::unexpected(error);
     }
@@ -342,63 +345,63 @@ Result<> PackChanges::applyEditsToFile(const FileEdits &file, const QStringList 
         nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
                                   permissionsAfterEdits(file, cachedFile.originalFile.mode), false,
                                   false, editResult->changes});
-    else if (nodeChanges.unchanged)
-        nodeChanges.unchanged->append(
+    else if (nodeChanges.unchangedFiles)
+        nodeChanges.unchangedFiles->append(
             {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
-    if (editResult->unchangedEncryptedCount > 0)
+    if (editResult->skippedEncryptedPasswordCount > 0)
         nodeChanges.notes.append(
             Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
                      "change one, run ciphertool.sh -Dchange")
                 .arg(file.path)
-                .arg(editResult->unchangedEncryptedCount));
+                .arg(editResult->skippedEncryptedPasswordCount));
     return {};
 }
 
-Result<PackChanges::CachedFile *> PackChanges::loadFile(const FileEdits &file)
+Result<NodeChangeCalculator::CachedFile *> NodeChangeCalculator::loadFile(const FileEdits &file)
 {
     if (const auto cacheEntry = m_fileCacheByPath.find(file.path);
         cacheEntry != m_fileCacheByPath.end())
         return &*cacheEntry;
-    const Result<std::optional<PackFile>> packFile = m_packReader.read(file.path);
-    if (!packFile)
-        return tl::unexpected(packFile.error());
+    const Result<std::optional<PackFile>> readResult = m_packReader.read(file.path);
+    if (!readResult)
+        return tl::unexpected(readResult.error());
     const QString name = m_packReader.describe(file.path);
-    if (!packFile->has_value()) {
+    if (!readResult->has_value()) {
         if (!file.optional)
             return fail(Text::tr("is missing; copy it from the original product pack"), name);
         return &*m_fileCacheByPath.insert(file.path, {});
     }
-    PackFile originalFile = **packFile;
+    PackFile originalFile = **readResult;
     const Result<SourceText> source = decodeDocument(file.kind, originalFile.bytes, name);
     if (!source)
         return tl::unexpected(source.error());
     if (!secretNamesIn(originalFile.bytes).isEmpty())
         originalFile.mode &= kOwnerOnlyMode;
-    return &*m_fileCacheByPath.insert(file.path, {originalFile, FileEditing(file.kind, *source)});
+    return &*m_fileCacheByPath.insert(file.path, {originalFile, FileEditor(file.kind, *source)});
 }
 
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack)
 {
-    PackChanges changes(profile, plan, secrets);
+    NodeChangeCalculator changes(profile, plan, secrets);
     changes.setPack(pack);
     return changes.changesFor(node);
 }
 
-QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan)
+QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<NodeChanges> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
-        const QStringList roleFlags = startFlags(profile, node.roles);
+        const QStringList roleProperties = startFlags(profile, node.roles);
         NodeChanges &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
-        if (roleFlags.isEmpty())
+        if (roleProperties.isEmpty())
             continue;
         const QList<FileEdits> files = collectEditsPerFile(profile, factsFor(profile, plan, node));
         changes.launcherHasRoleFlags =
-            std::ranges::any_of(files, [&roleFlags](const FileEdits &file) {
-                return writesRoleFlags(file, roleFlags);
+            std::ranges::any_of(files, [&roleProperties](const FileEdits &file) {
+                return writesRoleProperties(file, roleProperties);
             });
     }
     return changesPerNode;

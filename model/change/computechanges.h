@@ -5,7 +5,7 @@
 ///
 /// This component writes no files. model/apply, model/export and model/rollout deploy the changes,
 /// and the `diff` command and the review page display them.
-#include "change/fileediting.h"
+#include "change/fileeditor.h"
 #include "change/nodechanges.h"
 #include "pack/cachingpack.h"
 #include "plan/secrets.h"
@@ -23,10 +23,11 @@ struct FileEdits;
 /// Computes the file changes for the nodes of a plan, and caches the work that nodes have in
 /// common. Use one instance for all nodes, from one thread. The constructor's arguments must
 /// outlive the instance.
-class PackChanges {
+class NodeChangeCalculator {
 public:
-    PackChanges(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets);
-    Q_DISABLE_COPY_MOVE(PackChanges)
+    NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
+                         const Secrets &secrets);
+    Q_DISABLE_COPY_MOVE(NodeChangeCalculator)
 
     /// Sets the zip file or installation folder from which changesFor() reads the current files.
     /// `pack` must stay alive while changesFor() is used.
@@ -44,11 +45,11 @@ private:
     /// file is optional and missing.
     struct CachedFile {
         PackFile originalFile;
-        std::optional<FileEditing> editor;
+        std::optional<FileEditor> editor;
     };
 
     Result<NodeChanges> applyEdits(const NodePlan &node);
-    Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleFlags,
+    Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleProperties,
                               NodeChanges &nodeChanges);
     Result<CachedFile *> loadFile(const FileEdits &file);
 
@@ -58,24 +59,26 @@ private:
     CachingPack m_packReader;
     /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<HomeNames> m_installedSettings;
-    std::optional<NodeFactsBuilder> m_templateVariableBuilder;
+    std::optional<NodeFactsBuilder> m_nodeFactsBuilder;
     QMap<QString, CachedFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
 };
 
-/// Returns the changes for a single node. Fails in the same cases as PackChanges::changesFor().
+/// Returns the changes for a single node. Fails in the same cases as
+/// NodeChangeCalculator::changesFor().
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack);
 
-/// Returns, for each node, whether the Java options that select its roles are written into its
-/// start script. Reads no files, and sets only `nodeId` and `launcherHasRoleFlags` in each result.
-QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan);
+/// Returns one NodeChanges per node, in which only `nodeId` and `launcherHasRoleFlags` are set.
+/// Reads no files. Use it to find out whether a node's start script will select the node's roles.
+QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
+                                             const ClusterPlan &plan);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
-/// defined in plan/secrets.h. PackChanges::changesFor() may require more passwords, depending on
-/// the node's existing files.
+/// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,
+/// depending on the node's existing files.
 QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets);
 
 /// Returns the names of the passwords that are optional because a node may already have them.

@@ -12,8 +12,9 @@ namespace das {
 namespace {
 
 /// Returns the datasources whose database server or password is changed by the plan.
-QList<DatasourceInfo> changedDatasources(const Facts &templateVariables,
-                                         const HomeNames &installedSettings, bool isPasswordChanged)
+QList<DatasourceInfo> datasourcesChangedByPlan(const Facts &templateVariables,
+                                               const HomeNames &installedSettings,
+                                               bool isPasswordChanged)
 {
     QList<DatasourceInfo> affectedDatasources;
     for (const auto &[databaseKey, datasource] :
@@ -30,8 +31,9 @@ QList<DatasourceInfo> changedDatasources(const Facts &templateVariables,
 /// Returns the datasources that the user may have to update by hand after the deployment:
 /// - datasources that are defined in a file which DAS Setup does not edit
 /// - custom datasources that use the same database server and user as a changed datasource
-QList<DatasourceInfo> staleDatasources(const Facts &templateVariables,
-                                       const HomeNames &installedSettings, bool isPasswordChanged)
+QList<DatasourceInfo> datasourcesToUpdateManually(const Facts &templateVariables,
+                                                  const HomeNames &installedSettings,
+                                                  bool isPasswordChanged)
 {
     QMap<QString, DatasourceInfo> staleDatasourcesByName;
     for (const auto &[databaseKey, datasource] :
@@ -43,7 +45,7 @@ QList<DatasourceInfo> staleDatasources(const Facts &templateVariables,
             staleDatasourcesByName.insert(datasource.name, datasource);
     }
     for (const DatasourceInfo &datasource :
-         changedDatasources(templateVariables, installedSettings, isPasswordChanged)) {
+         datasourcesChangedByPlan(templateVariables, installedSettings, isPasswordChanged)) {
         for (const DatasourceInfo &customDatasource : installedSettings.customDatasources) {
             if (customDatasource.user == datasource.user &&
                 isSameServer(customDatasource.url, datasource.url))
@@ -54,8 +56,8 @@ QList<DatasourceInfo> staleDatasources(const Facts &templateVariables,
 }
 
 /// Returns the subset of `paths` whose files still contain `address` after `changes` are applied.
-QStringList filesContaining(const QString &address, QStringList paths, const PackSource &pack,
-                            const NodeChanges &changes)
+QStringList filesStillContainingAddress(const QString &address, QStringList paths,
+                                        const PackSource &pack, const NodeChanges &changes)
 {
     const QRegularExpression addressRegex(addressPattern(address));
     paths.removeDuplicates();
@@ -72,22 +74,22 @@ QStringList filesContaining(const QString &address, QStringList paths, const Pac
 
 /// Returns the user store configuration files that contain the database host of any of
 /// `datasources`. Such a file may have its own JDBC URL and password, which the user must update.
-QStringList userStoresUsingHostsOf(const QList<DatasourceInfo> &datasources,
-                                   const ProductProfile &profile, const PackSource &pack,
-                                   const NodeChanges &changes)
+QStringList userStoresSharingHost(const QList<DatasourceInfo> &datasources,
+                                  const ProductProfile &profile, const PackSource &pack,
+                                  const NodeChanges &changes)
 {
     if (datasources.isEmpty())
         return {};
     QStringList userStoreFiles{profile.configuration + u"/user-mgt.xml"_s};
     for (const QString &name : pack.fileNames(userStoreFolder(profile)))
         userStoreFiles.append(userStoreFolder(profile) + u'/' + name);
-    QStringList matchingFiles;
+    QStringList filesWithDatabaseHost;
     for (const DatasourceInfo &datasource : datasources)
-        matchingFiles +=
-            filesContaining(u"//"_s + readJdbcUrl(datasource.url)->host.section(u',', 0, 0),
-                            userStoreFiles, pack, changes);
-    matchingFiles.removeDuplicates();
-    return matchingFiles;
+        filesWithDatabaseHost += filesStillContainingAddress(
+            u"//"_s + readJdbcUrl(datasource.url)->host.section(u',', 0, 0), userStoreFiles, pack,
+            changes);
+    filesWithDatabaseHost.removeDuplicates();
+    return filesWithDatabaseHost;
 }
 
 } // namespace
@@ -112,15 +114,15 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
     });
     QStringList notes;
     for (const DatasourceInfo &datasource :
-         staleDatasources(templateVariables, installedSettings, isPasswordChanged))
+         datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged))
         notes.append(
             Text::tr(
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")
                 .arg(datasource.name,
                      pack.describe(profile.configuration + u"/datasources/"_s + datasource.file)));
-    for (const QString &path : userStoresUsingHostsOf(
-             changedDatasources(templateVariables, installedSettings, isPasswordChanged), profile,
-             pack, changes))
+    for (const QString &path : userStoresSharingHost(
+             datasourcesChangedByPlan(templateVariables, installedSettings, isPasswordChanged),
+             profile, pack, changes))
         notes.append(
             Text::tr(
                 "The user store in %1 is not changed; enter a new address or password there too")
@@ -140,7 +142,8 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         if (isFileWithNodeAddress(editRule.path))
             paths.append(editRule.path);
     }
-    for (const QString &path : filesContaining(installedSettings.address, paths, pack, changes))
+    for (const QString &path :
+         filesStillContainingAddress(installedSettings.address, paths, pack, changes))
         notes.append(
             Text::tr("%1 still contains the old address %2; change it there if it means this node")
                 .arg(pack.describe(path), installedSettings.address));

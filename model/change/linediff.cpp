@@ -19,7 +19,7 @@ namespace {
 constexpr int kContextLines = 3;
 // If the differing region has more lines than this, the diff shows the whole region as replaced
 // instead of comparing line by line, which would be slow.
-constexpr size_t kMaxComparedLines = 20000;
+constexpr size_t kMaxDetailedDiffLines = 20000;
 
 /// Decodes a file as UTF-8, or as Latin-1 if that fails. A byte order mark stays in the first line.
 QString decodeForDiff(const QByteArray &bytes)
@@ -31,8 +31,8 @@ QString decodeForDiff(const QByteArray &bytes)
 }
 
 /// A decoded file, split into lines.
-struct FileLines {
-    explicit FileLines(const QByteArray &bytes) : text(decodeForDiff(bytes))
+struct DecodedFile {
+    explicit DecodedFile(const QByteArray &bytes) : text(decodeForDiff(bytes))
     {
         for (qsizetype lineStart = 0; lineStart < text.size();) {
             const qsizetype lineBreak = text.indexOf(u'\n', lineStart);
@@ -41,7 +41,7 @@ struct FileLines {
             lineStart = end;
         }
     }
-    Q_DISABLE_COPY_MOVE(FileLines)
+    Q_DISABLE_COPY_MOVE(DecodedFile)
 
     /// Returns true if the 1-based `line` is the last line and has no line break.
     bool lacksFinalNewline(qsizetype line) const
@@ -54,73 +54,74 @@ struct FileLines {
     std::vector<QStringView> lines;
 };
 
-/// The lines of a file that also occur in the file's other version. Leaving out all other lines
-/// makes the diff faster, and they are known to be added or removed anyway.
+/// The lines of a file that also occur in the file's other version. Only these lines need to be
+/// compared, because every other line is certainly an addition or a removal.
 struct CommonLines {
     /// An ID for each line. Equal lines have equal IDs.
-    std::vector<int> lineIds;
-    /// The 0-based index of each line, counted from the first line that differs.
-    std::vector<size_t> lineIndexes;
+    std::vector<int> lineContentIds;
+    /// The 0-based position of each line, where 0 is the first line that differs between the files.
+    std::vector<size_t> linePositions;
 
-    void appendLine(int lineId, size_t lineIndex)
+    void appendLine(int lineContentId, size_t lineIndex)
     {
-        lineIds.push_back(lineId);
-        lineIndexes.push_back(lineIndex);
+        lineContentIds.push_back(lineContentId);
+        linePositions.push_back(lineIndex);
     }
 };
 
 /// The lines that the old and the new text have in common, with their positions in each text.
-struct OldAndNewCommonLines {
+struct CommonLinesPerVersion {
     CommonLines before;
     CommonLines after;
 };
 
-OldAndNewCommonLines findCommonLines(std::span<const QStringView> oldLines,
-                                     std::span<const QStringView> newLines)
+CommonLinesPerVersion findCommonLines(std::span<const QStringView> oldLines,
+                                      std::span<const QStringView> newLines)
 {
     const auto hashLine = [](QStringView line) { return qHash(line); };
     std::unordered_map<QStringView, int, decltype(hashLine)> idByLine(oldLines.size(), hashLine);
     for (const QStringView line : oldLines)
         idByLine.try_emplace(line, int(idByLine.size()));
-    std::vector<bool> isInBothTexts(idByLine.size());
-    OldAndNewCommonLines commonLines;
+    std::vector<bool> isInBothVersions(idByLine.size());
+    CommonLinesPerVersion commonLines;
     for (size_t j = 0; j < newLines.size(); ++j) {
         if (const auto lineIdEntry = idByLine.find(newLines[j]); lineIdEntry != idByLine.end()) {
             commonLines.after.appendLine(lineIdEntry->second, j);
-            isInBothTexts[size_t(lineIdEntry->second)] = true;
+            isInBothVersions[size_t(lineIdEntry->second)] = true;
         }
     }
     for (size_t i = 0; i < oldLines.size(); ++i) {
-        if (const int lineId = idByLine.at(oldLines[i]); isInBothTexts[size_t(lineId)])
-            commonLines.before.appendLine(lineId, i);
+        if (const int lineContentId = idByLine.at(oldLines[i]);
+            isInBothVersions[size_t(lineContentId)])
+            commonLines.before.appendLine(lineContentId, i);
     }
     return commonLines;
 }
 
 /// The numbers of lines that are equal at the start and at the end of two texts.
-struct PrefixSuffixLengths {
-    size_t prefixLineCount = 0;
-    size_t suffixLineCount = 0;
+struct IdenticalLineCounts {
+    size_t leadingIdenticalLineCount = 0;
+    size_t trailingIdenticalLineCount = 0;
 };
 
 /// Counts the identical lines at the start and at the end of two files, so that the diff can skip
-/// them. Up to eight identical lines at the end are not counted, because they may be the closing
-/// tags of a newly inserted XML block.
-PrefixSuffixLengths commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
+/// them. The count at the end is reduced by up to eight lines. Those lines may be the closing tags
+/// of a newly inserted XML block, which the diff should show as added.
+IdenticalLineCounts commonPrefixAndSuffix(const DecodedFile &before, const DecodedFile &after)
 {
-    constexpr size_t kUnskippedSuffixLineCount = 8;
+    constexpr size_t kMaxClosingTagLines = 8;
     const size_t shorterFileLineCount = std::min(before.lines.size(), after.lines.size());
     const auto firstMismatchIndex =
         std::ranges::mismatch(before.lines, after.lines).in1 - before.lines.begin();
-    const auto prefixLineCount = static_cast<size_t>(firstMismatchIndex);
-    size_t suffixLineCount = 0;
-    while (suffixLineCount < shorterFileLineCount - prefixLineCount &&
-           before.lines[before.lines.size() - 1 - suffixLineCount] ==
-               after.lines[after.lines.size() - 1 - suffixLineCount])
-        ++suffixLineCount;
-    return {prefixLineCount, suffixLineCount > kUnskippedSuffixLineCount
-                                 ? suffixLineCount - kUnskippedSuffixLineCount
-                                 : 0};
+    const auto leadingIdenticalLineCount = static_cast<size_t>(firstMismatchIndex);
+    size_t trailingIdenticalLineCount = 0;
+    while (trailingIdenticalLineCount < shorterFileLineCount - leadingIdenticalLineCount &&
+           before.lines[before.lines.size() - 1 - trailingIdenticalLineCount] ==
+               after.lines[after.lines.size() - 1 - trailingIdenticalLineCount])
+        ++trailingIdenticalLineCount;
+    return {leadingIdenticalLineCount, trailingIdenticalLineCount > kMaxClosingTagLines
+                                           ? trailingIdenticalLineCount - kMaxClosingTagLines
+                                           : 0};
 }
 
 /// The role of a line in a unified diff: unchanged, only in the old text, or only in the new text.
@@ -134,58 +135,66 @@ struct ComparedLine {
     int after = 0;
 };
 
-/// Returns all lines from the first to the last difference, with context lines at both ends.
-std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines &after)
+/// Compares two files, and returns the lines from the first to the last difference, plus up to
+/// kContextLines unchanged lines before and after them.
+std::vector<ComparedLine> comparedLines(const DecodedFile &before, const DecodedFile &after)
 {
-    const PrefixSuffixLengths identicalLineCounts = commonPrefixAndSuffix(before, after);
-    const size_t prefixLineCount = identicalLineCounts.prefixLineCount;
-    const size_t suffixLineCount = identicalLineCounts.suffixLineCount;
+    const IdenticalLineCounts identicalLineCounts = commonPrefixAndSuffix(before, after);
+    const size_t leadingIdenticalLineCount = identicalLineCounts.leadingIdenticalLineCount;
+    const size_t trailingIdenticalLineCount = identicalLineCounts.trailingIdenticalLineCount;
     const std::span oldLines =
         std::span(before.lines)
-            .subspan(prefixLineCount, before.lines.size() - prefixLineCount - suffixLineCount);
+            .subspan(leadingIdenticalLineCount,
+                     before.lines.size() - leadingIdenticalLineCount - trailingIdenticalLineCount);
     const std::span newLines =
         std::span(after.lines)
-            .subspan(prefixLineCount, after.lines.size() - prefixLineCount - suffixLineCount);
+            .subspan(leadingIdenticalLineCount,
+                     after.lines.size() - leadingIdenticalLineCount - trailingIdenticalLineCount);
     std::vector<ComparedLine> lines;
     const auto appendDiffLine = [&](LineKind kind, size_t i, size_t j) {
         lines.push_back({kind, kind == LineKind::Added ? 0 : int(i) + 1,
                          kind == LineKind::Removed ? 0 : int(j) + 1});
     };
-    for (size_t k = prefixLineCount - std::min<size_t>(prefixLineCount, kContextLines);
-         k < prefixLineCount; ++k)
-        appendDiffLine(LineKind::Context, k, k);
+    for (size_t contextIndex =
+             leadingIdenticalLineCount - std::min<size_t>(leadingIdenticalLineCount, kContextLines);
+         contextIndex < leadingIdenticalLineCount; ++contextIndex)
+        appendDiffLine(LineKind::Context, contextIndex, contextIndex);
     size_t i = 0;
     size_t j = 0;
     const auto appendChangedLinesUpTo = [&](size_t oldEnd, size_t newEnd) {
         for (; i < oldEnd; ++i)
-            appendDiffLine(LineKind::Removed, prefixLineCount + i, 0);
+            appendDiffLine(LineKind::Removed, leadingIdenticalLineCount + i, 0);
         for (; j < newEnd; ++j)
-            appendDiffLine(LineKind::Added, 0, prefixLineCount + j);
+            appendDiffLine(LineKind::Added, 0, leadingIdenticalLineCount + j);
     };
-    if (oldLines.size() + newLines.size() <= kMaxComparedLines) {
+    if (oldLines.size() + newLines.size() <= kMaxDetailedDiffLines) {
         const auto [oldCommonLines, newCommonLines] = findCommonLines(oldLines, newLines);
-        dtl::Diff<int, std::vector<int>> diff(oldCommonLines.lineIds, newCommonLines.lineIds);
+        dtl::Diff<int, std::vector<int>> diff(oldCommonLines.lineContentIds,
+                                              newCommonLines.lineContentIds);
         diff.compose();
         // The diff library dtl reports wrong line positions for long diffs, so this loop counts the
         // positions itself.
         size_t oldPosition = 0;
         size_t newPosition = 0;
-        for (const auto &[lineId, diffStep] : diff.getSes().getSequence()) {
+        for (const auto &[lineContentId, diffStep] : diff.getSes().getSequence()) {
             if (diffStep.type == dtl::SES_DELETE) {
                 ++oldPosition;
             } else if (diffStep.type == dtl::SES_ADD) {
                 ++newPosition;
             } else {
-                appendChangedLinesUpTo(oldCommonLines.lineIndexes[oldPosition++],
-                                       newCommonLines.lineIndexes[newPosition++]);
-                appendDiffLine(LineKind::Context, prefixLineCount + i++, prefixLineCount + j++);
+                appendChangedLinesUpTo(oldCommonLines.linePositions[oldPosition++],
+                                       newCommonLines.linePositions[newPosition++]);
+                appendDiffLine(LineKind::Context, leadingIdenticalLineCount + i++,
+                               leadingIdenticalLineCount + j++);
             }
         }
     }
     appendChangedLinesUpTo(oldLines.size(), newLines.size());
-    for (size_t k = 0; k < std::min<size_t>(suffixLineCount, kContextLines); ++k)
-        appendDiffLine(LineKind::Context, before.lines.size() - suffixLineCount + k,
-                       after.lines.size() - suffixLineCount + k);
+    for (size_t contextIndex = 0;
+         contextIndex < std::min<size_t>(trailingIdenticalLineCount, kContextLines); ++contextIndex)
+        appendDiffLine(LineKind::Context,
+                       before.lines.size() - trailingIdenticalLineCount + contextIndex,
+                       after.lines.size() - trailingIdenticalLineCount + contextIndex);
     return lines;
 }
 
@@ -212,27 +221,28 @@ std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const Compar
 /// Iterates over the old or the new lines of a hunk, with passwords masked if requested.
 class HunkLineReader {
 public:
-    HunkLineReader(std::span<const ComparedLine> hunk, const FileLines &file,
-                   int ComparedLine::*lineNumber, Passwords passwords)
+    HunkLineReader(std::span<const ComparedLine> hunk, const DecodedFile &file,
+                   int ComparedLine::*lineNumberMember, PasswordVisibility passwordVisibility)
     {
-        const auto hasLineNumber = [lineNumber](const ComparedLine &line) {
-            return line.*lineNumber > 0;
+        const auto hasLineNumber = [lineNumberMember](const ComparedLine &line) {
+            return line.*lineNumberMember > 0;
         };
         m_lineCount = static_cast<int>(std::ranges::count_if(hunk, hasLineNumber));
         if (m_lineCount == 0)
             return;
-        m_firstLineNumber = (*std::ranges::find_if(hunk, hasLineNumber)).*lineNumber;
-        const QStringView firstLine = file.lines[size_t(m_firstLineNumber) - 1];
-        const QStringView lastLine = file.lines[size_t(m_firstLineNumber + m_lineCount) - 2];
-        const qsizetype beginOffset = firstLine.data() - file.text.constData();
-        const qsizetype endOffset = lastLine.data() + lastLine.size() - file.text.constData();
-        m_text = passwords == Passwords::Shown
+        m_firstLineNumber = (*std::ranges::find_if(hunk, hasLineNumber)).*lineNumberMember;
+        const QStringView firstHunkLine = file.lines[size_t(m_firstLineNumber) - 1];
+        const QStringView lastHunkLine = file.lines[size_t(m_firstLineNumber + m_lineCount) - 2];
+        const qsizetype beginOffset = firstHunkLine.data() - file.text.constData();
+        const qsizetype endOffset =
+            lastHunkLine.data() + lastHunkLine.size() - file.text.constData();
+        m_text = passwordVisibility == PasswordVisibility::Shown
                      ? file.text.sliced(beginOffset, endOffset - beginOffset)
                      : withPasswordsMasked(file.text, beginOffset, endOffset);
     }
 
     /// Returns the next line without its line break.
-    QStringView next()
+    QStringView readLine()
     {
         const qsizetype lineBreak = m_text.indexOf(u'\n', m_position);
         const qsizetype begin = m_position;
@@ -242,7 +252,7 @@ public:
 
     qsizetype size() const { return m_text.size(); }
     /// Returns the first line number and the line count for the hunk header, such as "12,3".
-    QString headerLineRange() const
+    QString formatHunkRange() const
     {
         return m_lineCount == 1 ? QString::number(m_firstLineNumber)
                                 : u"%1,%2"_s.arg(m_firstLineNumber).arg(m_lineCount);
@@ -255,22 +265,22 @@ private:
     qsizetype m_position = 0;
 };
 
-void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines &before,
-             const FileLines &after, Passwords passwords)
+void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const DecodedFile &before,
+             const DecodedFile &after, PasswordVisibility passwordVisibility)
 {
-    HunkLineReader oldLineReader(hunk, before, &ComparedLine::before, passwords);
-    HunkLineReader newLineReader(hunk, after, &ComparedLine::after, passwords);
+    HunkLineReader oldLineReader(hunk, before, &ComparedLine::before, passwordVisibility);
+    HunkLineReader newLineReader(hunk, after, &ComparedLine::after, passwordVisibility);
     QString &text = diff.unified;
     text +=
-        u"@@ -%1 +%2 @@\n"_s.arg(oldLineReader.headerLineRange(), newLineReader.headerLineRange());
+        u"@@ -%1 +%2 @@\n"_s.arg(oldLineReader.formatHunkRange(), newLineReader.formatHunkRange());
     text.reserve(text.size() + oldLineReader.size() + newLineReader.size() + std::ssize(hunk));
     for (const ComparedLine &line : hunk) {
-        const QStringView oldLineText = line.before > 0 ? oldLineReader.next() : QStringView();
-        diff.added += line.kind == LineKind::Added ? 1 : 0;
-        diff.removed += line.kind == LineKind::Removed ? 1 : 0;
+        const QStringView oldLineText = line.before > 0 ? oldLineReader.readLine() : QStringView();
+        diff.addedLineCount += line.kind == LineKind::Added ? 1 : 0;
+        diff.removedLineCount += line.kind == LineKind::Removed ? 1 : 0;
         text += line.kind == LineKind::Context ? u' ' : line.kind == LineKind::Added ? u'+' : u'-';
-        text += line.after > 0 ? newLineReader.next()
-                               : oldLineText; // Context lines come from the new text.
+        text += line.after > 0 ? newLineReader.readLine()
+                               : oldLineText; // Only a removed line is taken from the old text.
         text += u'\n';
         if (before.lacksFinalNewline(line.before) || after.lacksFinalNewline(line.after))
             text += u"\\ No newline at end of file\n"_s;
@@ -278,49 +288,51 @@ void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines
 }
 
 /// Returns the hunks of the diff, without the "---" and "+++" header lines.
-FileDiff diffHunks(const FileChange &file, Passwords passwords)
+FileDiff computeDiffHunks(const FileChange &file, PasswordVisibility passwordVisibility)
 {
-    const FileLines oldFile(file.before);
-    const FileLines newFile(file.after);
+    const DecodedFile oldFile(file.before);
+    const DecodedFile newFile(file.after);
     FileDiff diff;
     const std::vector<ComparedLine> lines = comparedLines(oldFile, newFile);
     for (const std::span<const ComparedLine> hunk : splitIntoHunks(lines))
-        addHunk(diff, hunk, oldFile, newFile, passwords);
+        addHunk(diff, hunk, oldFile, newFile, passwordVisibility);
     return diff;
 }
 
 /// Returns the diff with its file header. `computeHunks` is called only for a changed text file.
 template <typename HunkFunction>
 FileDiff diffWithHeader(const QString &nodeId, const FileChange &file,
-                        const DiffPathPrefixes &sides, const HunkFunction &computeHunks)
+                        const DiffPathPrefixes &pathPrefixes, const HunkFunction &computeHunks)
 {
     if (file.before == file.after)
         return {};
     const QString displayPath = nodeId + u'/' + file.path;
-    const QString oldFileLabel = file.isNew ? u"/dev/null"_s : sides.before + u'/' + displayPath;
-    const QString newFileLabel = sides.after + u'/' + displayPath;
+    const QString oldPathInHeader =
+        file.isNew ? u"/dev/null"_s : pathPrefixes.before + u'/' + displayPath;
+    const QString newPathInHeader = pathPrefixes.after + u'/' + displayPath;
     if (file.isBinary)
-        return {u"Binary files %1 and %2 differ\n"_s.arg(oldFileLabel, newFileLabel), 0, 0};
+        return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
     FileDiff diff = computeHunks();
-    diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldFileLabel, newFileLabel));
+    diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }
 
 } // namespace
 
-FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwords,
-                const DiffPathPrefixes &sides)
+FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
+                     PasswordVisibility passwordVisibility, const DiffPathPrefixes &pathPrefixes)
 {
-    return diffWithHeader(nodeId, file, sides, [&] { return diffHunks(file, passwords); });
+    return diffWithHeader(nodeId, file, pathPrefixes,
+                          [&] { return computeDiffHunks(file, passwordVisibility); });
 }
 
-FileDiff NodeDiffs::diffFor(const QString &nodeId, const FileChange &file)
+FileDiff NodeDiffs::cachedUnifiedDiff(const QString &nodeId, const FileChange &file)
 {
     return diffWithHeader(nodeId, file, {}, [&] {
-        CachedDiff &cached = m_diffCacheByPath[file.path];
-        if (cached.before != file.before || cached.after != file.after)
-            cached = {file.before, file.after, diffHunks(file, m_passwordVisibility)};
-        return cached.diff;
+        CachedDiff &cacheEntry = m_diffCacheByPath[file.path];
+        if (cacheEntry.before != file.before || cacheEntry.after != file.after)
+            cacheEntry = {file.before, file.after, computeDiffHunks(file, m_passwordVisibility)};
+        return cacheEntry.diff;
     });
 }
 

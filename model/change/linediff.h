@@ -9,14 +9,14 @@
 namespace das {
 
 /// Selects whether a diff displays passwords or masks them.
-enum class Passwords : quint8 { Masked, Shown };
+enum class PasswordVisibility : quint8 { Masked, Shown };
 
 /// The unified diff of one file.
 struct FileDiff {
     /// The diff text, including the "---" and "+++" header lines. It is empty if nothing differs.
     QString unified;
-    int added = 0;   ///< The number of added lines.
-    int removed = 0; ///< The number of removed lines.
+    int addedLineCount = 0;   ///< The number of added lines.
+    int removedLineCount = 0; ///< The number of removed lines.
 };
 
 /// The path prefixes of the old and the new file in the header of a unified diff.
@@ -27,16 +27,21 @@ struct DiffPathPrefixes {
 
 /// Returns the unified diff of one file with three lines of context. Passwords are masked after the
 /// comparison, so a changed password still appears as a changed line.
-FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwords,
-                const DiffPathPrefixes &sides = {});
+FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
+                     PasswordVisibility passwordVisibility,
+                     const DiffPathPrefixes &pathPrefixes = {});
 
 /// Creates the diffs for many nodes, and reuses a diff if the next node changes a file identically.
 class NodeDiffs {
 public:
-    explicit NodeDiffs(Passwords passwords = Passwords::Masked) : m_passwordVisibility(passwords) {}
+    explicit NodeDiffs(PasswordVisibility passwordVisibility = PasswordVisibility::Masked)
+        : m_passwordVisibility(passwordVisibility)
+    {
+    }
 
-    /// Returns the same result as diffOf() with the default path prefixes.
-    FileDiff diffFor(const QString &nodeId, const FileChange &file);
+    /// Returns the same diff as unifiedDiff() with the default path prefixes, but reuses the cached
+    /// hunks if the previous node had the same change to this file.
+    FileDiff cachedUnifiedDiff(const QString &nodeId, const FileChange &file);
 
 private:
     struct CachedDiff {
@@ -44,9 +49,9 @@ private:
         QByteArray after;
         FileDiff diff; ///< The hunks only, without the file header.
     };
-    Passwords m_passwordVisibility;
-    QHash<QString, CachedDiff>
-        m_diffCacheByPath; ///< The most recent diff of each file, keyed by path.
+    PasswordVisibility m_passwordVisibility;
+    /// The most recent diff of each file.
+    QHash<QString, CachedDiff> m_diffCacheByPath;
 };
 
 } // namespace das

@@ -12,10 +12,12 @@ namespace das {
 struct Change {
     /// The ID of the edit rule in the product profile that caused the change.
     QString editId;
-    int line = 0;   ///< The 1-based line in FileChange::after, or 0 if the whole file is copied.
-    QString before; ///< The old value with passwords masked, or empty if there was none.
-    QString after;  ///< The new value with passwords masked.
-    QString reason; ///< The translated explanation of why the change is needed.
+    /// The 1-based line of the value in FileChange::after. It is 0 if the change copies a whole
+    /// file, such as a jar.
+    int line = 0;
+    QString before;      ///< The old value with passwords masked, or empty if there was none.
+    QString after;       ///< The new value with passwords masked.
+    QString reason;      ///< The translated explanation of why the change is needed.
     bool secret = false; ///< True if the edit writes a password.
 };
 
@@ -23,7 +25,7 @@ struct Change {
 struct FileChange {
     QString path; ///< The path relative to the installation folder.
     QByteArray before;
-    /// The new contents. If they are empty and `isNew` is false, the file is deleted.
+    /// The new contents. For an existing file, an empty array means that the file is to be deleted.
     QByteArray after;
     /// The Unix permission bits to set, such as 0600 for a file that contains a password.
     int mode = 0644;
@@ -43,7 +45,7 @@ struct NodeChanges {
     QStringList notes;
     /// The files that already match the plan. Set only if the changes were computed from a snapshot
     /// (a saved copy of the node's configuration).
-    std::optional<QList<FileChange>> unchanged = {};
+    std::optional<QList<FileChange>> unchangedFiles = {};
     /// The reason why the changes may be previewed but not deployed, or empty if there is none.
     QString refusalReason = {};
 };

@@ -119,19 +119,21 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
             templateNode.*addressMember == "localhost"_L1 ||
             (addressMember != &NodePlan::ip &&
              std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
-            // Do not replace an empty address, "localhost", or a host name that several nodes share
-            // (such as a load balancer's).
+            // Keep an address that does not identify the template node: an empty one, "localhost",
+            // or a host name that several nodes share, such as a load balancer's.
             continue;
         const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
-        const QString newAddress = (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
+        const QString replacementAddress =
+            (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            const QString memberListLookbehind =
+            const QString skipClusterMembersPattern =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
             if (isFileWithNodeAddress(path))
-                bytes = QString::fromLatin1(bytes)
-                            .replace(QRegularExpression(memberListLookbehind + oldAddressPattern),
-                                     newAddress)
-                            .toLatin1();
+                bytes =
+                    QString::fromLatin1(bytes)
+                        .replace(QRegularExpression(skipClusterMembersPattern + oldAddressPattern),
+                                 replacementAddress)
+                        .toLatin1();
         }
     }
 }
@@ -173,27 +175,26 @@ QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot 
 
 /// Records in `changes` that a file is copied from an existing node to the new node. Does nothing
 /// if the file is identical to the product's original file.
-Result<> addTemplateNodeFile(const QString &path, const QByteArray &bytes,
-                             const PackSource &originalPack, const QString &templateNodeId,
-                             NodeChanges &changes)
+Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
+                          const PackSource &originalPack, const QString &templateNodeId,
+                          NodeChanges &changes)
 {
     const Result<std::optional<PackFile>> originalFile = originalPack.read(path);
     if (!originalFile)
         return tl::unexpected(originalFile.error());
-    const PackFile originalOrEmptyFile = originalFile->value_or(PackFile());
-    if (originalOrEmptyFile.bytes == bytes)
+    const PackFile fileBeforeCopy = originalFile->value_or(PackFile());
+    if (fileBeforeCopy.bytes == bytes)
         return {};
     auto file = std::ranges::find(changes.files, path, &FileChange::path);
     if (file == changes.files.end())
-        file = changes.files.insert(file,
-                                    {path, {}, bytes, originalOrEmptyFile.mode, false, false, {}});
-    file->before = originalOrEmptyFile.bytes;
+        file = changes.files.insert(file, {path, {}, bytes, fileBeforeCopy.mode, false, false, {}});
+    file->before = fileBeforeCopy.bytes;
     file->isNew = !originalFile->has_value();
     file->isBinary = bytes.contains('\0');
     const bool containsSecrets = path.contains("/security/"_L1) ||
                                  (!file->isBinary && !secretNamesIn(file->after).isEmpty());
-    file->mode = containsSecrets ? originalOrEmptyFile.mode & 0700
-                                 : originalOrEmptyFile.mode & (file->mode | 0111);
+    file->mode =
+        containsSecrets ? fileBeforeCopy.mode & 0700 : fileBeforeCopy.mode & (file->mode | 0111);
     file->changes.prepend({u"node.like"_s,
                            0,
                            {},
@@ -209,17 +210,17 @@ Result<> addTemplateNodeFile(const QString &path, const QByteArray &bytes,
 
 bool isFileWithNodeAddress(const QString &path)
 {
-    static const QStringList fileNamesWithNodeAddress{u"axis2.xml"_s,
-                                                      u"carbon.xml"_s,
-                                                      u"catalina-server.xml"_s,
-                                                      u"data-bridge-config.xml"_s,
-                                                      u"event-processor.xml"_s,
-                                                      u"hazelcast.properties"_s,
-                                                      u"jmx.xml"_s,
-                                                      u"metrics.xml"_s,
-                                                      u"spark-defaults.conf"_s,
-                                                      u"wso2server.sh"_s};
-    return fileNamesWithNodeAddress.contains(path.section(u'/', -1));
+    static const QStringList filesStoringOwnAddress{u"axis2.xml"_s,
+                                                    u"carbon.xml"_s,
+                                                    u"catalina-server.xml"_s,
+                                                    u"data-bridge-config.xml"_s,
+                                                    u"event-processor.xml"_s,
+                                                    u"hazelcast.properties"_s,
+                                                    u"jmx.xml"_s,
+                                                    u"metrics.xml"_s,
+                                                    u"spark-defaults.conf"_s,
+                                                    u"wso2server.sh"_s};
+    return filesStoringOwnAddress.contains(path.section(u'/', -1));
 }
 
 QString addressPattern(const QString &address)
@@ -256,15 +257,15 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
     if (!files)
         return tl::unexpected(files.error());
     replaceTemplateNodeAddresses(*files, plan, *templateNode, node);
-    NodePlan nodeWithoutTemplate = node;
-    nodeWithoutTemplate.templateNodeId.clear();
-    Result<NodeChanges> changes = computeChanges(profile, plan, nodeWithoutTemplate, secrets,
+    NodePlan nodeWithoutTemplateId = node;
+    nodeWithoutTemplateId.templateNodeId.clear();
+    Result<NodeChanges> changes = computeChanges(profile, plan, nodeWithoutTemplateId, secrets,
                                                  TemplateNodeOverlay(*files, originalPack));
     if (!changes)
         return changes;
     for (const auto &[path, bytes] : files->files.asKeyValueRange()) {
         if (const Result<> addResult =
-                addTemplateNodeFile(path, bytes, originalPack, templateNode->id, *changes);
+                recordCopiedFile(path, bytes, originalPack, templateNode->id, *changes);
             !addResult)
             return tl::unexpected(addResult.error());
     }

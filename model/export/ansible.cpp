@@ -103,7 +103,7 @@ public:
     /// Their scripts start, stop and restore.
     Result<> stageEmptyBundles()
     {
-        const QList<NodeChanges> changes = launcherChanges(m_profile, m_plan);
+        const QList<NodeChanges> changes = predictStartScriptChanges(m_profile, m_plan);
         for (qsizetype i = 0; i < m_hosts.size(); ++i) {
             if (Result<> staged = stageNode(m_plan.nodes[i], m_hosts[i], changes[i]); !staged)
                 return staged;
@@ -207,7 +207,7 @@ private:
         m_last = std::move(*zip);
         QString diff;
         for (const FileChange &file : changes.files)
-            diff += m_diffs.diffFor(node.id, file).unified;
+            diff += m_diffs.cachedUnifiedDiff(node.id, file).unified;
         // A pack that was configured before brings passwords of its own along.
         m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());

@@ -131,7 +131,7 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
     const EnglishTextScope english;
     QList<BundleFile> files;
     // Unzipped into the home, files without their secrets would ruin it.
-    const QString folder = changes.unchanged ? u"das-setup/files/"_s : QString();
+    const QString folder = changes.unchangedFiles ? u"das-setup/files/"_s : QString();
     for (const FileChange &file : changes.files)
         files.append({folder + file.path, file.after, file.mode});
     files += {
@@ -153,7 +153,7 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
             {u"das-setup/rollback.sh"_s, rollbackScript(m_profile, node), kScriptMode},
             {u"das-setup/snapshot.sh"_s, m_snapshotScript, kScriptMode},
         };
-    if (changes.unchanged)
+    if (changes.unchangedFiles)
         files.append(
             {u"das-setup/apply.sh"_s, fillScript(m_profile, node, changes, m_sums), kScriptMode});
     return files;

@@ -244,9 +244,9 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
     const QString bundle = isWholePack ? shellHome(node) : u"\"$bundle\""_s;
     return introduction(profile, plan, node, changes, isWholePack) +
            (isWholePack ? unpackSteps(node, *topFolder)
-                        : applySteps(node, changes.unchanged.has_value())) +
-           (changes.unchanged || !node.templateNodeId.isEmpty() ? QString()
-                                                                : jarHints(profile, plan)) +
+                        : applySteps(node, changes.unchangedFiles.has_value())) +
+           (changes.unchangedFiles || !node.templateNodeId.isEmpty() ? QString()
+                                                                     : jarHints(profile, plan)) +
            hostsStep(hosts) + vaultStep(profile, plan, node) +
            startStep(profile, plan, node, changes, bundle) + rebootStep(plan, node, bundle) +
            portsTable(profile, plan, node) + sparkLinks(profile, plan, node, isWholePack) +

@@ -195,7 +195,7 @@ QByteArray fillScript(const ProductProfile &profile, const NodePlan &node,
                       const NodeChanges &changes, FileSums &sums)
 {
     const QString text = scriptHead(node) + packHead(profile) +
-                         fileTable(changes.files + *changes.unchanged, sums) + u'\n' +
+                         fileTable(changes.files + *changes.unchangedFiles, sums) + u'\n' +
                          commonText() + u'\n' + resourceText(u"secrets.sh"_s) + u'\n' +
                          resourceText(u"fill.sh"_s);
     return text.toUtf8();
@@ -205,7 +205,7 @@ QByteArray applyScript(const ProductProfile &profile, const ClusterPlan &plan, c
                        const NodeChanges &changes, FileSums &sums)
 {
     const QString text = scriptHead(node) + packHead(profile) +
-                         assignment("from_snapshot"_L1, changes.unchanged ? u"1"_s : u"0"_s) +
+                         assignment("from_snapshot"_L1, changes.unchangedFiles ? u"1"_s : u"0"_s) +
                          fileTable(changes.files, sums) + linkTable(plan, node) +
                          callTable("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                                    sumsWithoutPasswords(changes.files)) +

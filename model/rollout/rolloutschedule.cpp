@@ -78,7 +78,7 @@ Result<Todo> todoOf(const ClusterPlan &plan, const ProductProfile &profile,
                     const QList<NodeSurvey> &found, const QList<NodePlan> &order)
 {
     QHash<QString, QString> startLines;
-    for (const NodeChanges &changes : launcherChanges(profile, plan))
+    for (const NodeChanges &changes : predictStartScriptChanges(profile, plan))
         startLines.insert(changes.nodeId, startCommandLine(profile, *plan.node(changes.nodeId),
                                                            changes.launcherHasRoleFlags));
     Todo todo;

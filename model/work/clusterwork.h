@@ -52,7 +52,7 @@ class WorkChanges {
 public:
     explicit WorkChanges(const ClusterWork &work);
 
-    /// Fails as openPackOf() and PackChanges::changesFor() do.
+    /// Fails as openPackOf() and NodeChangeCalculator::changesFor() do.
     Result<NodeChanges> of(const NodeStart &start);
 
 private:
@@ -60,7 +60,7 @@ private:
     Result<NodeChanges> ofPack(const NodeStart &start);
 
     const ClusterWork &m_work;
-    PackChanges m_changes;
+    NodeChangeCalculator m_changes;
     std::unique_ptr<PackSource> m_pack; ///< that m_changes is turned to; null after a home
     QString m_path;                     ///< of that pack
 };

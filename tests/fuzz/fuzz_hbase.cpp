@@ -20,7 +20,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QByteArray bytes = fuzz::bytesOf(data, size);
     if (const auto server = parseHBaseServerName(QString::fromUtf8(bytes)))
         requireServer(*server);
-    if (const Result<HBaseServer> master = parseHBaseMaster(bytes))
+    if (const Result<HBaseServer> master = parseHBaseServerZnode(bytes))
         requireServer(*master);
     fuzz::require(parseHBaseVersion(bytes).size() <= bytes.size() &&
                       stripZnodeHeader(bytes).size() <= bytes.size(),

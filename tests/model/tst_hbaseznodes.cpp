@@ -70,7 +70,7 @@ private slots:
     {
         QFETCH(const QByteArray, data);
         QFETCH(const QString, host);
-        const Result<HBaseServer> master = parseHBaseMaster(data);
+        const Result<HBaseServer> master = parseHBaseServerZnode(data);
         QCOMPARE(master.has_value(), !host.isEmpty());
         if (!master)
             return;
@@ -83,7 +83,7 @@ private slots:
     {
         const QByteArray good = masterZnodeData("hbase-master", 16000);
         for (qsizetype size = 0; size < good.size(); ++size) {
-            const Result<HBaseServer> master = parseHBaseMaster(good.first(size));
+            const Result<HBaseServer> master = parseHBaseServerZnode(good.first(size));
             if (master)
                 QCOMPARE(master->host, u"hbase-master"_s);
         }

@@ -31,18 +31,19 @@ class TestLineDiff : public QObject {
 private slots:
     void equal_files_have_no_diff()
     {
-        QCOMPARE(diffOf(u"n"_s, changeOf("a\n", "a\n"), Passwords::Masked).unified, QString());
+        QCOMPARE(unifiedDiff(u"n"_s, changeOf("a\n", "a\n"), PasswordVisibility::Masked).unified,
+                 QString());
     }
 
     void diff_lists_and_counts_the_changed_lines()
     {
         const FileDiff diff =
-            diffOf(u"n"_s, changeOf("a\nb\nc\n", "a\nB\nc\nd\n"), Passwords::Masked);
+            unifiedDiff(u"n"_s, changeOf("a\nb\nc\n", "a\nB\nc\nd\n"), PasswordVisibility::Masked);
         QCOMPARE(
             diff.unified,
             u"--- a/n/conf/a.txt\n+++ b/n/conf/a.txt\n@@ -1,3 +1,4 @@\n a\n-b\n+B\n c\n+d\n"_s);
-        QCOMPARE(diff.added, 2);
-        QCOMPARE(diff.removed, 1);
+        QCOMPARE(diff.addedLineCount, 2);
+        QCOMPARE(diff.removedLineCount, 1);
     }
 
     void patch_applies_the_diff_to_give_the_new_file_data()
@@ -86,7 +87,8 @@ private slots:
         QProcess patch;
         patch.setWorkingDirectory(folder.path());
         patch.start(u"patch"_s, {u"-p2"_s, u"--binary"_s});
-        patch.write(diffOf(u"n"_s, changeOf(before, after), Passwords::Masked).unified.toUtf8());
+        patch.write(unifiedDiff(u"n"_s, changeOf(before, after), PasswordVisibility::Masked)
+                        .unified.toUtf8());
         patch.closeWriteChannel();
         QVERIFY2(patch.waitForFinished(), qPrintable(patch.errorString()));
         QCOMPARE(patch.exitCode(), 0);
@@ -96,10 +98,10 @@ private slots:
 
     void changed_password_shows_as_a_masked_change()
     {
-        const FileDiff diff = diffOf(
+        const FileDiff diff = unifiedDiff(
             u"n"_s,
             changeOf("<password>old-secret</password>\n", "<password>new-secret</password>\n"),
-            Passwords::Masked);
+            PasswordVisibility::Masked);
         QVERIFY(diff.unified.contains(
             u"-<password>********</password>\n+<password>********</password>\n"_s));
         QVERIFY(!diff.unified.contains(u"secret"_s));
@@ -120,29 +122,30 @@ private slots:
         const auto text = [&](const QByteArray &last) {
             return begin + "\n1\n2\n3\n4\nsecret\n" + last + end + "\n";
         };
-        const FileDiff diff = diffOf(u"n"_s, changeOf(text("a"), text("b")), Passwords::Masked);
+        const FileDiff diff =
+            unifiedDiff(u"n"_s, changeOf(text("a"), text("b")), PasswordVisibility::Masked);
         QVERIFY2(!diff.unified.contains(u"secret"_s), qPrintable(diff.unified));
-        QCOMPARE(diff.added, 1);
+        QCOMPARE(diff.addedLineCount, 1);
     }
 
     void cached_diff_is_shown_under_the_new_node_name()
     {
         NodeDiffs diffs;
         const FileChange change = changeOf("a\nb\n", "a\nc\n");
-        QCOMPARE(diffs.diffFor(u"n"_s, change).unified,
-                 diffOf(u"n"_s, change, Passwords::Masked).unified);
-        QCOMPARE(diffs.diffFor(u"m"_s, change).unified,
-                 diffOf(u"m"_s, change, Passwords::Masked).unified);
+        QCOMPARE(diffs.cachedUnifiedDiff(u"n"_s, change).unified,
+                 unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified);
+        QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, change).unified,
+                 unifiedDiff(u"m"_s, change, PasswordVisibility::Masked).unified);
         const FileChange other = changeOf("a\nb\n", "a\nd\n");
-        QCOMPARE(diffs.diffFor(u"m"_s, other).unified,
-                 diffOf(u"m"_s, other, Passwords::Masked).unified);
+        QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, other).unified,
+                 unifiedDiff(u"m"_s, other, PasswordVisibility::Masked).unified);
     }
 
     void passwords_show_when_asked()
     {
         const FileDiff diff =
-            diffOf(u"n"_s, changeOf("<password>a</password>\n", "<password>b</password>\n"),
-                   Passwords::Shown);
+            unifiedDiff(u"n"_s, changeOf("<password>a</password>\n", "<password>b</password>\n"),
+                        PasswordVisibility::Shown);
         QVERIFY(diff.unified.contains(u"+<password>b</password>"_s));
     }
 
@@ -151,7 +154,7 @@ private slots:
         FileChange change = changeOf("", QByteArray("\0\1", 2));
         change.isNew = true;
         change.isBinary = true;
-        QCOMPARE(diffOf(u"n"_s, change, Passwords::Masked).unified,
+        QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified,
                  u"Binary files /dev/null and b/n/conf/a.txt differ\n"_s);
     }
 

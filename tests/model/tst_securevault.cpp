@@ -433,7 +433,7 @@ private slots:
         for (const FileChange &file : changes->files) {
             for (const Change &change : file.changes)
                 shown += change.before + change.after;
-            shown += diffOf(u"n"_s, file, Passwords::Masked).unified;
+            shown += unifiedDiff(u"n"_s, file, PasswordVisibility::Masked).unified;
         }
         QVERIFY(!shown.contains(u"db\\"_s) && !shown.contains(u"svn&secret"_s));
         QVERIFY(!shown.contains(u"[admin]"_s) && !shown.contains(u"[wso2carbon]"_s));

@@ -47,7 +47,7 @@ const RunbookStep *stepCalled(const QList<RunbookStep> &steps, const QString &ti
 QList<RunbookStep> stepsOf(const ClusterPlan &plan)
 {
     const ProductProfile &profile = *profileById(plan.product);
-    return runbookSteps(profile, plan, launcherChanges(profile, plan));
+    return runbookSteps(profile, plan, predictStartScriptChanges(profile, plan));
 }
 
 bool goToPage(test::WizardDriver &driver)
@@ -140,7 +140,7 @@ void TestRunbookPage::every_command_appears_in_the_runbook()
 {
     for (const ProductProfile &profile : builtInProfiles()) {
         const ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed, profile.id);
-        const QString text = runbook(profile, plan, launcherChanges(profile, plan));
+        const QString text = runbook(profile, plan, predictStartScriptChanges(profile, plan));
         int commands = 0;
         for (const RunbookStep &step : stepsOf(plan)) {
             for (const NodeCommand &command : step.commands) {
@@ -203,7 +203,7 @@ void TestRunbookPage::runbook_is_copied_and_saved()
 {
     const ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed);
     const ProductProfile &profile = *profileById(plan.product);
-    const QString expected = runbook(profile, plan, launcherChanges(profile, plan));
+    const QString expected = runbook(profile, plan, predictStartScriptChanges(profile, plan));
     test::WizardDriver driver(plan);
     QVERIFY(goToPage(driver));
     driver.click(u"copyRunbookButton"_s);

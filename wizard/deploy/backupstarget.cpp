@@ -33,7 +33,7 @@ void showRestoredFile(DiffView &diff, const QString &home, const RestoredFile &f
     else if (change->isBinary)
         diff.showNote(Text::tr("This is not a text file. It is replaced completely."));
     else
-        diff.show(diffOf(home, *change, Passwords::Masked));
+        diff.show(unifiedDiff(home, *change, PasswordVisibility::Masked));
 }
 
 /// What going back would change in each file of the homes; passwords are masked.

@@ -19,8 +19,8 @@ FilePreview filePreview(const FileChange &file, const FileDiff &masked, const Fi
                         .size = file.after.size(),
                         .isNew = file.isNew,
                         .isBinary = file.isBinary,
-                        .added = masked.added,
-                        .removed = masked.removed,
+                        .added = masked.addedLineCount,
+                        .removed = masked.removedLineCount,
                         .masked = masked.unified,
                         .shown = shown.unified,
                         .changes = {}};
@@ -38,24 +38,25 @@ FilePreview filePreview(const FileChange &file, const FileDiff &masked, const Fi
 /// Compares the files of one node after the other, and adds each to the preview.
 NodeTask comparison(ClusterPreview &preview)
 {
-    return
-        [&preview, masking = NodeDiffs(Passwords::Masked), showing = NodeDiffs(Passwords::Shown)](
-            int /*index*/, const NodeChanges &changes,
-            const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
-            QList<FileDiff> masked;
-            QList<FileDiff> shown;
-            for (const FileChange &file : changes.files) {
-                masked.append(masking.diffFor(changes.nodeId, file));
-                const bool hasSecret = masked.last().unified.contains(kMaskedPassword);
-                shown.append(hasSecret ? showing.diffFor(changes.nodeId, file) : masked.last());
-            }
-            return [&preview, changes, masked, shown] {
-                NodePreview &node = preview.nodes.emplaceBack();
-                node.nodeId = changes.nodeId;
-                for (qsizetype i = 0; i < masked.size(); ++i)
-                    node.files.append(filePreview(changes.files[i], masked[i], shown[i]));
-            };
+    return [&preview, masking = NodeDiffs(PasswordVisibility::Masked),
+            showing = NodeDiffs(PasswordVisibility::Shown)](
+               int /*index*/, const NodeChanges &changes,
+               const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
+        QList<FileDiff> masked;
+        QList<FileDiff> shown;
+        for (const FileChange &file : changes.files) {
+            masked.append(masking.cachedUnifiedDiff(changes.nodeId, file));
+            const bool hasSecret = masked.last().unified.contains(kMaskedPassword);
+            shown.append(hasSecret ? showing.cachedUnifiedDiff(changes.nodeId, file)
+                                   : masked.last());
+        }
+        return [&preview, changes, masked, shown] {
+            NodePreview &node = preview.nodes.emplaceBack();
+            node.nodeId = changes.nodeId;
+            for (qsizetype i = 0; i < masked.size(); ++i)
+                node.files.append(filePreview(changes.files[i], masked[i], shown[i]));
         };
+    };
 }
 
 Result<ClusterPreview> previewOf(const ClusterWork &work, const Progress &begin)

@@ -81,7 +81,7 @@ void RunbookPage::load(const ClusterPlan &plan)
     for (const auto *name : {"copyRunbookButton", "saveRunbookButton"})
         findChild<QPushButton *>(QLatin1StringView(name))->setEnabled(isReady);
     const QList<RunbookStep> steps =
-        isReady ? runbookSteps(*profile, plan, launcherChanges(*profile, plan))
+        isReady ? runbookSteps(*profile, plan, predictStartScriptChanges(*profile, plan))
                 : QList<RunbookStep>();
     if (m_shown == nullptr || steps != m_steps)
         showSteps(steps);
@@ -172,8 +172,9 @@ QWidget *RunbookPage::nothingYet()
 QString RunbookPage::runbookText() const
 {
     const ProductProfile *profile = session().profile();
-    return profile == nullptr ? QString()
-                              : runbook(*profile, plan(), launcherChanges(*profile, plan()));
+    return profile == nullptr
+               ? QString()
+               : runbook(*profile, plan(), predictStartScriptChanges(*profile, plan()));
 }
 
 void RunbookPage::save()

@@ -13,14 +13,14 @@ struct EditedBytes {
     QByteArray bytes;
     QList<Change> changes; ///< The edited values, sorted by line number.
     /// The number of passwords that were not changed because they are already encrypted.
-    int unchangedEncryptedCount = 0;
+    int skippedEncryptedPasswordCount = 0;
 };
 
 /// Produces each node's version of one configuration file by editing the original file. Caches
 /// intermediate results, because most edits are the same for all nodes.
-class FileEditing {
+class FileEditor {
 public:
-    FileEditing(DocumentKind kind, const SourceText &originalText);
+    FileEditor(DocumentKind kind, const SourceText &originalText);
 
     /// Returns the original file with `ops` applied in order.
     ///
@@ -30,26 +30,26 @@ public:
 private:
     /// A changed value and its character offset in the file. The offset is updated when later edits
     /// insert or remove text before it.
-    struct ChangeWithOffset {
+    struct ChangeWithFileOffset {
         Change change;
         qsizetype offset = 0;
     };
 
     /// The text of the file and the changes recorded so far, after some of the edits were applied.
-    struct EditState {
+    struct PartlyEditedFile {
         SourceText source;
-        QList<ChangeWithOffset> changes;
-        int unchangedEncryptedCount = 0;
+        QList<ChangeWithFileOffset> changes;
+        int skippedEncryptedPasswordCount = 0;
     };
 
-    Result<EditState> applyOp(EditState state, const EditOp &op) const;
+    Result<PartlyEditedFile> applyEdit(PartlyEditedFile state, const EditOp &op) const;
     Result<> checkPasswordNotOverriddenByVault(const SourceText &source, const EditOp &op) const;
 
     DocumentKind m_kind;
     /// The edits that the previous call of apply() applied successfully.
-    QList<EditOp> m_appliedOps;
+    QList<EditOp> m_appliedEdits;
     /// The cached versions of the file. Element i is the file after the first i edits.
-    std::vector<EditState> m_stateHistory;
+    std::vector<PartlyEditedFile> m_stateHistory;
     std::optional<EditedBytes> m_cachedResult;
 };
 

@@ -1,4 +1,4 @@
-#include "change/fileediting.h"
+#include "change/fileeditor.h"
 
 #include "document/ciphertext.h"
 #include "document/secretvalues.h"
@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-QString maskedAndTrimmed(const QString &text)
+QString maskPasswordsAndTrim(const QString &text)
 {
     return withPasswordsMasked(text).trimmed();
 }
@@ -20,7 +20,7 @@ QString maskedAndTrimmed(const QString &text)
 QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
 {
     if (op.verb == EditVerb::SetChildren)
-        return maskedAndTrimmed(op.items.join(QString()));
+        return maskPasswordsAndTrim(op.items.join(QString()));
     if (op.verb != EditVerb::Ensure)
         return op.secret ? kMaskedPassword : withPasswordsMasked(op.value);
     QStringList maskedReplacements;
@@ -28,8 +28,8 @@ QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
         // Mask a bare password completely, because withPasswordsMasked() recognizes a password
         // only by the name of the XML element around it.
         const bool isXmlElement = edit.replacement.trimmed().startsWith(u'<');
-        maskedReplacements.append(op.secret && !isXmlElement ? kMaskedPassword
-                                                             : maskedAndTrimmed(edit.replacement));
+        maskedReplacements.append(
+            op.secret && !isXmlElement ? kMaskedPassword : maskPasswordsAndTrim(edit.replacement));
     }
     return maskedReplacements.join(u'\n');
 }
@@ -58,35 +58,35 @@ qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 
 } // namespace
 
-FileEditing::FileEditing(DocumentKind kind, const SourceText &originalText)
+FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
     : m_kind(kind),
       m_stateHistory{{originalText, {}, 0}}
 {
 }
 
-Result<EditedBytes> FileEditing::apply(const QList<EditOp> &ops)
+Result<EditedBytes> FileEditor::apply(const QList<EditOp> &ops)
 {
-    const qsizetype cachedOpCount = std::ranges::mismatch(ops, m_appliedOps).in1 - ops.begin();
-    if (m_cachedResult && cachedOpCount == ops.size() && cachedOpCount == m_appliedOps.size())
+    const qsizetype cachedEditCount = std::ranges::mismatch(ops, m_appliedEdits).in1 - ops.begin();
+    if (m_cachedResult && cachedEditCount == ops.size() && cachedEditCount == m_appliedEdits.size())
         return *m_cachedResult;
     m_cachedResult.reset();
-    m_appliedOps = ops.first(cachedOpCount);
-    m_stateHistory.erase(m_stateHistory.begin() + cachedOpCount + 1, m_stateHistory.end());
-    for (const EditOp &op : ops.sliced(cachedOpCount)) {
-        Result<EditState> state = applyOp(m_stateHistory.back(), op);
+    m_appliedEdits = ops.first(cachedEditCount);
+    m_stateHistory.erase(m_stateHistory.begin() + cachedEditCount + 1, m_stateHistory.end());
+    for (const EditOp &op : ops.sliced(cachedEditCount)) {
+        Result<PartlyEditedFile> state = applyEdit(m_stateHistory.back(), op);
         if (!state)
             return tl::unexpected(state.error());
-        m_appliedOps.append(op);
+        m_appliedEdits.append(op);
         m_stateHistory.push_back(std::move(*state));
     }
-    const EditState &finalState = m_stateHistory.back();
-    QList<ChangeWithOffset> changes = finalState.changes;
-    std::ranges::stable_sort(changes, {}, &ChangeWithOffset::offset);
-    EditedBytes result{finalState.source.bytes(), {}, finalState.unchangedEncryptedCount};
+    const PartlyEditedFile &finalState = m_stateHistory.back();
+    QList<ChangeWithFileOffset> changes = finalState.changes;
+    std::ranges::stable_sort(changes, {}, &ChangeWithFileOffset::offset);
+    EditedBytes result{finalState.source.bytes(), {}, finalState.skippedEncryptedPasswordCount};
     const QStringView text = finalState.source.text();
     int line = 1;
     qsizetype previousOffset = 0;
-    for (ChangeWithOffset &positionedChange : changes) {
+    for (ChangeWithFileOffset &positionedChange : changes) {
         const qsizetype offset = std::clamp(positionedChange.offset, previousOffset, text.size());
         line += static_cast<int>(text.sliced(previousOffset, offset - previousOffset).count(u'\n'));
         previousOffset = offset;
@@ -97,18 +97,19 @@ Result<EditedBytes> FileEditing::apply(const QList<EditOp> &ops)
     return result;
 }
 
-Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditOp &op) const
+Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile state,
+                                                           const EditOp &op) const
 {
-    if (const Result<> vaultOverrideCheck = checkPasswordNotOverriddenByVault(state.source, op);
-        !vaultOverrideCheck)
-        return tl::unexpected(vaultOverrideCheck.error());
+    if (const Result<> vaultCheckResult = checkPasswordNotOverriddenByVault(state.source, op);
+        !vaultCheckResult)
+        return tl::unexpected(vaultCheckResult.error());
     const Result<QList<TextEdit>> edits = planEdit(m_kind, state.source, op);
     if (!edits)
         return tl::unexpected(edits.error());
     if (edits->isEmpty()) {
         const bool keepsEncryptedPassword =
             m_kind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
-        state.unchangedEncryptedCount += keepsEncryptedPassword ? 1 : 0;
+        state.skippedEncryptedPasswordCount += keepsEncryptedPassword ? 1 : 0;
         return state;
     }
     Change change{op.id,    0, {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
@@ -120,7 +121,7 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
     if (!editedText)
         return tl::unexpected(editedText.error());
     state.source = std::move(*editedText);
-    for (ChangeWithOffset &positionedChange : state.changes)
+    for (ChangeWithFileOffset &positionedChange : state.changes)
         positionedChange.offset = offsetAfterEdits(positionedChange.offset, *edits);
     state.changes.append({change, firstNonSpaceOffset(edits->first())});
     return state;
@@ -128,15 +129,15 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
 
 /// Fails if `op` writes a password into an XML element that has a Secure Vault alias. The server
 /// would ignore the new password and keep using the one in the vault (facts: vault, spark).
-Result<> FileEditing::checkPasswordNotOverriddenByVault(const SourceText &source,
-                                                        const EditOp &op) const
+Result<> FileEditor::checkPasswordNotOverriddenByVault(const SourceText &source,
+                                                       const EditOp &op) const
 {
     if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
         op.value == kVaultPasswordPlaceholder)
         return {};
-    EditOp aliasLookupOp = op;
-    aliasLookupOp.location += u"/@svns:secretAlias"_s;
-    const Result<QString> vaultAlias = currentValue(m_kind, source, aliasLookupOp);
+    EditOp aliasAttributeQuery = op;
+    aliasAttributeQuery.location += u"/@svns:secretAlias"_s;
+    const Result<QString> vaultAlias = currentValue(m_kind, source, aliasAttributeQuery);
     if (!vaultAlias || vaultAlias->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "
