@@ -42,7 +42,7 @@ int print(const QString &text)
     return ExitDone;
 }
 
-void addArguments(QCommandLineParser &parser, const das::Command &command)
+void addCommandLineOptions(QCommandLineParser &parser, const das::Command &command)
 {
     for (const das::CommandOption &option : command.options) {
         if (option.isPositional())
@@ -55,15 +55,15 @@ void addArguments(QCommandLineParser &parser, const das::Command &command)
 /// The time that the user has to unlock the keyring.
 constexpr std::chrono::minutes kKeyringTimeout(2);
 /// The longest wait for the window or a page to finish loading before a screenshot is taken.
-constexpr int kLoadTimeoutMs = 10000;
+constexpr int kScreenshotWaitTimeoutMs = 10000;
 
 /// Waits until the current page has finished its background work, or until the timeout expires.
 void waitUntilPageIsLoaded(const das::SetupWizard &wizard)
 {
     const das::PlanPage *page = wizard.page(wizard.currentStepId());
-    const QDeadlineTimer deadline(kLoadTimeoutMs);
-    QTimer wakeUpTimer; // Wakes the event loop regularly, so that the deadline is checked.
-    wakeUpTimer.start(50);
+    const QDeadlineTimer deadline(kScreenshotWaitTimeoutMs);
+    QTimer deadlinePollTimer; // Wakes the event loop regularly, so that the deadline is checked.
+    deadlinePollTimer.start(50);
     QApplication::processEvents(QEventLoop::AllEvents, 50);
     while (page->status().state == das::StepState::Running && !deadline.hasExpired())
         QApplication::processEvents(QEventLoop::WaitForMoreEvents);
@@ -84,11 +84,12 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     qputenv("PATH", {});
     // Move the mouse pointer off the window, so that the screenshots show no hover effects.
     QCursor::setPos(kScreenshotSize.width() * 4, 0);
-    QEventLoop waitForWindowLoop;
-    QObject::connect(&wizard, &das::SetupWizard::opened, &waitForWindowLoop, &QEventLoop::quit);
-    QTimer::singleShot(kLoadTimeoutMs, &waitForWindowLoop, &QEventLoop::quit);
+    QEventLoop windowOpeningEventLoop;
+    QObject::connect(&wizard, &das::SetupWizard::opened, &windowOpeningEventLoop,
+                     &QEventLoop::quit);
+    QTimer::singleShot(kScreenshotWaitTimeoutMs, &windowOpeningEventLoop, &QEventLoop::quit);
     wizard.show();
-    waitForWindowLoop.exec();
+    windowOpeningEventLoop.exec();
     int screenshotNumber = 0;
     for (const QString &id : wizard.stepIds()) {
         wizard.goToStep(id);
@@ -122,7 +123,7 @@ int main(int argc, char *argv[])
     parser.setApplicationDescription(command.description);
     const QCommandLineOption helpOption = parser.addHelpOption();
     const QCommandLineOption versionOption = parser.addVersionOption();
-    addArguments(parser, command);
+    addCommandLineOptions(parser, command);
     const QString pageOptionName = u"page"_s;
     const QString screenshotsOptionName = u"screenshots"_s;
     if (!parser.parse(QApplication::arguments()))
@@ -145,8 +146,8 @@ int main(int argc, char *argv[])
     das::PlanSession session;
     if (const QString plan = parser.positionalArguments().value(0); plan.isEmpty())
         session.start(das::createDefaultPlan());
-    else if (const das::Result<> opened = session.open(plan); !opened)
-        return printError(opened.error().text(), ExitUsage);
+    else if (const das::Result<> openResult = session.open(plan); !openResult)
+        return printError(openResult.error().text(), ExitUsage);
     session.deferValidation(); // Show the window first, and validate the plan afterwards.
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();

@@ -15,7 +15,7 @@ namespace {
 /// Downloads the missing jars and adds them to `plan`, without changing the plan file. Fails if a
 /// jar can neither be downloaded nor found on this computer.
 Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
-                             const Interruption &interruption, const CommandContext &context)
+                             const Interruption &stopSignals, const CommandContext &context)
 {
     const QList<JarInfo> jarsOnThisComputer = scanForJars({}).discoveredJars;
     for (const JarSource &jar : missingJars(plan, packs)) {
@@ -23,7 +23,7 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
         // missing.
         if (!jarFileNames(missingJars(plan, packs)).contains(jar.name))
             continue;
-        Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
+        Result<QString> path = downloadJar(jar, [&] { return stopSignals.isStopRequested(); });
         const JarSource manualDownloadSource = jarForManualDownload(jar);
         const auto manuallyDownloadedJar = std::ranges::find(
             jarsOnThisComputer, QString(manualDownloadSource.name), &JarInfo::name);
@@ -52,29 +52,29 @@ void runBundle(CommandContext &context)
     if (!work)
         return;
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
-    if (const Result<> zipSourceCheck =
+    if (const Result<> packIsZipResult =
             wantsFullBundles ? checkIsNoFolder(work->source) : Result<>();
-        !zipSourceCheck)
-        return context.reportError(ExitUsage, zipSourceCheck.error());
+        !packIsZipResult)
+        return context.reportError(ExitUsage, packIsZipResult.error());
     const QList<NodeStart> nodeSources = startsOfBundles(*work);
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
-    const Interruption interruption;
+    const Interruption stopSignals;
     if (context.hasFlag(u"--fetch-jars"_s)) {
         if (const Result<> downloadResult =
-                downloadMissingJars(work->plan, *packs, interruption, context);
+                downloadMissingJars(work->plan, *packs, stopSignals, context);
             !downloadResult)
             return context.reportError(ExitFailure, downloadResult.error());
     }
     printPackWarnings(*work, *packs, context);
-    const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isRequested(); };
+    const auto shouldContinue = [&](int /*doneCount*/) { return !stopSignals.isStopRequested(); };
     const Result<WrittenExport> exportResult =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
-    if (!exportResult && interruption.isRequested())
+    if (!exportResult && stopSignals.isStopRequested())
         return context.reportError(ExitFailure, exportResult.error());
     if (!exportResult)
         return context.reportError(exportResult.error());

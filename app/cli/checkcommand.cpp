@@ -40,7 +40,7 @@ void runCheck(CommandContext &context)
                                   formatIssueCount(Severity::Warning),
                                   formatIssueCount(Severity::Hint)));
     if (std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end())
-        context.exitCode = ExitNegative;
+        context.exitCode = ExitIssuesFound;
 }
 
 } // namespace

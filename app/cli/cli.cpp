@@ -24,7 +24,7 @@ void setHelp(CLI::App &parser, const QString &help)
 void addSubcommand(CLI::App &rootParser, const Command &command)
 {
     CLI::App *parser = rootParser.add_subcommand(command.name.toStdString());
-    setHelp(*parser, verbHelp(command));
+    setHelp(*parser, subcommandHelp(command));
     for (const CommandOption &option : command.options) {
         const std::string name = option.name.toStdString();
         if (option.kind == OptionKind::Flag) {
@@ -32,9 +32,10 @@ void addSubcommand(CLI::App &rootParser, const Command &command)
             continue;
         }
         const bool takesMultipleValues =
-            option.kind == OptionKind::List || option.kind == OptionKind::Repeatable;
+            option.kind == OptionKind::PositionalList || option.kind == OptionKind::Repeatable;
         parser->add_option(name)
-            ->required(option.kind == OptionKind::List || option.kind == OptionKind::Required)
+            ->required(option.kind == OptionKind::PositionalList ||
+                       option.kind == OptionKind::Required)
             ->expected(1, takesMultipleValues ? -1 : 1)
             ->allow_extra_args(takesMultipleValues);
     }
@@ -77,11 +78,11 @@ QString describeParseError(const CLI::App &rootParser, const CLI::Error &error)
 
 QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 {
-    QString helpCommand = u"das-setup --help"_s;
+    QString helpCommandLine = u"das-setup --help"_s;
     if (const auto verbs = rootParser->get_subcommands(); !verbs.empty())
-        helpCommand =
+        helpCommandLine =
             u"das-setup %1 --help"_s.arg(QString::fromStdString(verbs.front()->get_name()));
-    const QString helpHint = Text::tr("See `%1`.").arg(helpCommand);
+    const QString helpHint = Text::tr("See `%1`.").arg(helpCommandLine);
     return describeParseError(*rootParser, error) + u'\n' + helpHint + u'\n';
 }
 
@@ -112,10 +113,10 @@ CommandOption secretsOption()
             Completion::file(u"json"_s)};
 }
 
-CommandOption jsonOption(const QString &jsonKeys)
+CommandOption jsonOption(const QString &commaSeparatedKeys)
 {
     return {u"--json"_s, OptionKind::Flag,
-            Text::tr("Prints a JSON array of objects with these keys: %1").arg(jsonKeys)};
+            Text::tr("Prints a JSON array of objects with these keys: %1").arg(commaSeparatedKeys)};
 }
 
 namespace {

@@ -8,11 +8,11 @@ namespace das {
 struct CommandContext;
 
 enum class OptionKind : quint8 {
-    Required,   ///< A mandatory value, either positional ("PLAN") or named ("--out").
-    Text,       ///< A value that the user may omit, either positional or named.
-    Flag,       ///< A switch that takes no value.
-    List,       ///< One or more positional values at the end of the command line.
-    Repeatable, ///< A named option that takes any number of values and may be repeated.
+    Required,       ///< A mandatory value, either positional ("PLAN") or named ("--out").
+    Text,           ///< A value that the user may omit, either positional or named.
+    Flag,           ///< A switch that takes no value.
+    PositionalList, ///< One or more positional values at the end of the command line.
+    Repeatable,     ///< A named option that takes any number of values and may be repeated.
 };
 
 /// Describes what a shell offers as the value of an option when the user presses Tab.
@@ -21,8 +21,8 @@ struct Completion {
         Nothing,
         File, ///< A file that ends in `suffix`. Folders are offered too, to navigate to the file.
         Folder,
-        Choice,     ///< One of `choices`.
-        ChoiceList, ///< Several of `choices`, separated by commas.
+        Choice,     ///< One of the words from `listChoices`.
+        ChoiceList, ///< Several of the words from `listChoices`, separated by commas.
         Node,       ///< A node ID from the plan file that is named on the command line.
         NodeFile,   ///< A node ID and a file, in the form NODE=FILE.
         User,       ///< The name of a user on this computer.
@@ -33,7 +33,7 @@ struct Completion {
     QString suffix = {}; ///< The file extension without the dot, such as "dasplan".
     /// Returns the words to offer for tab completion. The list is computed on demand, because that
     /// can be slow and only the generator of the completion scripts needs it.
-    ChoiceProvider choices = nullptr;
+    ChoiceProvider listChoices = nullptr;
 
     static Completion file(const QString &extension) { return {Kind::File, extension}; }
     static Completion folder() { return {Kind::Folder}; }
@@ -41,12 +41,12 @@ struct Completion {
     {
         return {Kind::Choice, {}, choiceProvider};
     }
-    static Completion listOf(ChoiceProvider choiceProvider)
+    static Completion severalOf(ChoiceProvider choiceProvider)
     {
         return {Kind::ChoiceList, {}, choiceProvider};
     }
     static Completion node() { return {Kind::Node}; }
-    static Completion nodeAndFile() { return {Kind::NodeFile}; }
+    static Completion nodeEqualsFile() { return {Kind::NodeFile}; }
     static Completion user() { return {Kind::User}; }
 };
 
@@ -66,9 +66,9 @@ struct CommandOption {
 /// text, the man pages and the shell completions are generated from this description.
 struct Command {
     QString name;
-    QString description;  ///< A one-line summary for the list of subcommands in the help.
-    QString details;      ///< Additional text for the subcommand's --help. May be empty.
-    QStringList examples; ///< Complete example command lines.
+    QString description;     ///< A one-line summary for the list of subcommands in the help.
+    QString longDescription; ///< Additional text for the subcommand's --help. May be empty.
+    QStringList examples;    ///< Complete example command lines.
     QList<CommandOption> options;
     void (*run)(CommandContext &context) = nullptr;
 };

@@ -29,7 +29,7 @@ void CommandContext::printMessage(const QString &line) const
     streams.err << oneLine(line).toStdString() << '\n';
 }
 
-void CommandContext::printText(const QString &lines) const
+void CommandContext::printMultilineText(const QString &lines) const
 {
     streams.out << terminalSafeText(lines).toStdString();
 }
@@ -53,9 +53,10 @@ void CommandContext::printJsonItems() const
         printJson(QJsonDocument(jsonItems).toJson(QJsonDocument::Indented));
 }
 
-void CommandContext::printWrittenPaths(const QStringList &paths, const QStringList &notes) const
+void CommandContext::printWrittenPaths(const QStringList &paths,
+                                       const QStringList &notesForUser) const
 {
-    for (const QString &note : notes)
+    for (const QString &note : notesForUser)
         printMessage(note);
     for (const QString &path : paths) {
         if (!path.endsWith(kBackupCopySuffix))
@@ -127,9 +128,9 @@ std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext
 {
     std::optional<ClusterWork> work = loadPlan(file, context);
     if (work && work->profile == nullptr) {
-        const QString errorFormat =
+        const QString unsupportedProductText =
             Text::tr("product: \"%1\" is not supported; see `das-setup products`");
-        context.reportError(ExitUsage, {errorFormat.arg(work->plan.product), file});
+        context.reportError(ExitUsage, {unsupportedProductText.arg(work->plan.product), file});
         return std::nullopt;
     }
     return work;
@@ -179,8 +180,8 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
     CachingPack packReadCache;
     PackSurvey packSurvey;
     for (const auto &[node, path] : nodeSources) {
-        const bool isProductPack = path == work.source && path != node.snapshotOrHomePath();
-        if (isProductPack ? packs.source.has_value() : packs.homes.contains(path))
+        const bool startsFromProductPack = path == work.source && path != node.snapshotOrHomePath();
+        if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
@@ -189,7 +190,7 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
             packSurvey.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
             packSurvey = surveyPack(packReadCache, *work.profile);
-        if (isProductPack)
+        if (startsFromProductPack)
             packs.source = packSurvey;
         else
             packs.homes.insert(path, packSurvey);

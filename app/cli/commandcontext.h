@@ -39,16 +39,16 @@ struct CommandContext {
     void printMessage(const QString &line) const;
     /// Prints `lines` to standard output. Unlike print(), it keeps line breaks and appends none.
     /// Control characters that could affect a terminal are replaced.
-    void printText(const QString &lines) const;
+    void printMultilineText(const QString &lines) const;
     void printJson(const QByteArray &json) const;
     /// Prints `line` to standard output. If --json was given, adds `object` to the JSON output
     /// instead.
     void printListItem(const QString &line, const QJsonObject &object);
     /// Prints the collected JSON output as one array. Does nothing unless --json was given.
     void printJsonItems() const;
-    /// Prints the paths of the written files to standard output. The `notes` and the paths of any
+    /// Prints the paths of the written files to standard output. `notesForUser` and the paths of
     /// backup copies go to standard error.
-    void printWrittenPaths(const QStringList &paths, const QStringList &notes = {}) const;
+    void printWrittenPaths(const QStringList &paths, const QStringList &notesForUser = {}) const;
     /// Writes `bytes` to the file `path`. If the file exists with different content, it is first
     /// saved as "PATH~". On failure, prints the error, sets the exit code and returns false.
     bool write(const QString &path, const QByteArray &bytes);

@@ -31,10 +31,10 @@ Command snapshotCommand();
 // The following functions return the options that several subcommands share.
 CommandOption planOption();
 CommandOption secretsOption();
-/// Returns the --json option. `jsonKeys` lists the keys of the printed objects, such as "id,
-/// title".
-CommandOption jsonOption(const QString &jsonKeys);
-CommandOption newKeysOption();
+/// Returns the --json option. `commaSeparatedKeys` lists the keys of the printed objects, such as
+/// "id, title".
+CommandOption jsonOption(const QString &commaSeparatedKeys);
+CommandOption trustNewHostKeysOption();
 CommandOption settingsOption();
 
 /// Returns the IDs of the supported products, for the completion of --product.

@@ -17,15 +17,16 @@ namespace {
 QStringList passwordNamesToCreateDatabases(const ClusterPlan &plan)
 {
     QStringList passwordNames = databasePasswordNames(plan);
-    for (const ClusterPlan &serverPlan : serverPlansNeedingAdministrator(plan))
-        passwordNames.removeOne(passwordName(plan, serverPlan.connection()));
+    for (const ClusterPlan &planForDatabaseServer : serverPlansNeedingAdministrator(plan))
+        passwordNames.removeOne(passwordName(plan, planForDatabaseServer.connection()));
     return passwordNames;
 }
 
 /// Prints whether each database was created or already existed. Then lists the databases in which
 /// tables were created.
-void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &preparedDatabases,
-                          const CommandContext &context)
+void printDatabaseCreationResults(const ClusterPlan &plan,
+                                  const PreparedDatabases &preparedDatabases,
+                                  const CommandContext &context)
 {
     for (const DatabaseServer &server : databaseServers(plan)) {
         const DatabaseConnection &connection = server.plan.connection();
@@ -46,16 +47,16 @@ void printDatabaseResults(const ClusterPlan &plan, const PreparedDatabases &prep
 /// cannot create the databases itself.
 void printSqlForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
-    for (const ClusterPlan &serverPlan : serverPlansNeedingAdministrator(work.plan)) {
-        const DatabaseConnection &connection = serverPlan.connection();
+    for (const ClusterPlan &planForDatabaseServer : serverPlansNeedingAdministrator(work.plan)) {
+        const DatabaseConnection &connection = planForDatabaseServer.connection();
         const QString file = databasesFile(work.plan, connection);
         context.printMessage(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
-                     createDatabasesCommand(serverPlan, file).trimmed()));
+                     createDatabasesCommand(planForDatabaseServer, file).trimmed()));
         context.printMessage(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
                                  .arg(kDatabasesScript));
-        context.printText(createDatabasesSql(*work.profile, serverPlan));
+        context.printMultilineText(createDatabasesSql(*work.profile, planForDatabaseServer));
     }
 }
 
@@ -67,12 +68,12 @@ void createDatabases(ClusterWork &work, CommandContext &context)
         context.hasFlag(u"--tables"_s)
             ? prepareDatabases(work)
             : createMissingDatabases({work.plan, work.profile, work.secrets})
-                  .map([](const QStringList &createdNames) {
-                      return PreparedDatabases{createdNames, {}};
+                  .map([](const QStringList &createdDatabaseNames) {
+                      return PreparedDatabases{createdDatabaseNames, {}};
                   });
     if (!preparedDatabases)
         return context.reportError(ExitFailure, preparedDatabases.error());
-    printDatabaseResults(work.plan, *preparedDatabases, context);
+    printDatabaseCreationResults(work.plan, *preparedDatabases, context);
     printSqlForAdministrators(work, context);
 }
 
@@ -83,7 +84,7 @@ void runDatabases(CommandContext &context)
         return;
     if (context.hasFlag(u"--create"_s))
         return createDatabases(*work, context);
-    context.printText(createDatabasesSql(*work->profile, work->plan));
+    context.printMultilineText(createDatabasesSql(*work->profile, work->plan));
 }
 
 } // namespace

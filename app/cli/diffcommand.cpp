@@ -23,20 +23,20 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 }
 
 /// Prints two diffs for each deployed file: original against deployed, and deployed against
-/// current. Sets the exit code to ExitNegative if a file has changed since the deployment.
+/// current. Sets the exit code to ExitIssuesFound if a file has changed since the deployment.
 void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
-                                const DiffPathPrefixes &pathPrefixes) {
-        const FileDiff diff = unifiedDiff(nodeId, file, PasswordVisibility::Masked, pathPrefixes);
+                                const DiffPathPrefixes &diffHeaderPrefixes) {
+        const FileDiff diff = unifiedDiff(nodeId, file, PasswordVisibility::Masked, diffHeaderPrefixes);
         if (diff.unified.isEmpty())
             return;
         QJsonObject object = toJson(nodeId, file, diff);
-        object.insert(u"from"_s, pathPrefixes.before);
-        object.insert(u"to"_s, pathPrefixes.after);
+        object.insert(u"from"_s, diffHeaderPrefixes.before);
+        object.insert(u"to"_s, diffHeaderPrefixes.after);
         context.jsonItems.append(object);
         if (!context.wantsJson())
-            context.printText(diff.unified);
+            context.printMultilineText(diff.unified);
     };
     for (const NodePlan &node : nodes) {
         const Result<QList<WrittenFile>> deployedFiles = writtenFiles(node.home);
@@ -54,7 +54,7 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
             printDiffs(node.id, {file.path, deployedContent, file.current, {}, false, isBinary, {}},
                        {u"written"_s, u"now"_s});
             if (deployedContent != file.current)
-                context.exitCode = ExitNegative;
+                context.exitCode = ExitIssuesFound;
         }
     }
     context.printJsonItems();
@@ -81,9 +81,9 @@ void runDiff(CommandContext &context)
     }
     if (context.hasFlag(u"--sides"_s))
         return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
-    ClusterWork previewInput = *work;
-    previewInput.isPreview = true;
-    QList<NodeStart> nodeSources = startsAsTheyAre(previewInput);
+    ClusterWork workInPreviewMode = *work;
+    workInPreviewMode.isPreview = true;
+    QList<NodeStart> nodeSources = startsAsTheyAre(workInPreviewMode);
     if (!selectedNodeId.isEmpty())
         nodeSources.removeIf([&selectedNodeId](const NodeStart &nodeSource) {
             return nodeSource.node.id != selectedNodeId;
@@ -93,14 +93,14 @@ void runDiff(CommandContext &context)
         return;
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
-    previewInput.secrets = work->secrets;
+    workInPreviewMode.secrets = work->secrets;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         for (qsizetype i = 0; i < diffs.size(); ++i) {
             if (context.wantsJson())
                 context.jsonItems.append(toJson(node.nodeId, node.files[i], diffs[i]));
             else
-                context.printText(diffs[i].unified);
-            context.exitCode = ExitNegative;
+                context.printMultilineText(diffs[i].unified);
+            context.exitCode = ExitIssuesFound;
         }
         for (const QString &note : node.notes)
             context.printMessage(node.nodeId + u": "_s + note);
@@ -115,7 +115,7 @@ void runDiff(CommandContext &context)
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
-    if (const Result<> diffResult = forEachNode(previewInput, nodeSources, createDiffTask);
+    if (const Result<> diffResult = forEachNode(workInPreviewMode, nodeSources, createDiffTask);
         !diffResult)
         return context.reportError(diffResult.error());
     printPackWarnings(*work, *packs, context);

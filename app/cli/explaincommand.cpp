@@ -25,7 +25,7 @@ void runExplain(CommandContext &context)
                                    {u"fact"_s, productFact->name},
                                    {u"text"_s, productFact->text}});
         else
-            context.printText(productFact->title + u"\n\n"_s + productFact->text + u'\n');
+            context.printMultilineText(productFact->title + u"\n\n"_s + productFact->text + u'\n');
     }
     context.printJsonItems();
 }

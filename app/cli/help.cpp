@@ -115,7 +115,7 @@ QString usageArguments(const Command &command)
         case OptionKind::Required:
             synopsis += u' ' + optionSyntax(option);
             break;
-        case OptionKind::List:
+        case OptionKind::PositionalList:
             synopsis += u' ' + optionSyntax(option) + u"..."_s;
             break;
         case OptionKind::Repeatable:
@@ -130,20 +130,20 @@ QString usageArguments(const Command &command)
     return synopsis;
 }
 
-QString verbSynopsis(const Command &command)
+QString subcommandSynopsis(const Command &command)
 {
     return u"das-setup "_s + command.name + usageArguments(command);
 }
 
 QString programHelp(const QList<Command> &commands)
 {
-    QList<HelpRow> verbs;
+    QList<HelpRow> subcommandRows;
     for (const Command &command : commands)
-        verbs.append({command.name, command.description});
+        subcommandRows.append({command.name, command.description});
     return usageLine(u"das-setup VERB ..."_s) +
            formatParagraph(Text::tr(
                "Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.")) +
-           formatSection(Text::tr("Verbs:"), verbs) +
+           formatSection(Text::tr("Verbs:"), subcommandRows) +
            formatSection(Text::tr("First steps:"), gettingStartedRows()) +
            formatSection(Text::tr("Options:"),
                          {helpOptionRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
@@ -155,15 +155,15 @@ QString programHelp(const QList<Command> &commands)
            Text::tr("More: %1").arg(u"das-setup VERB --help, man das-setup\n"_s);
 }
 
-QString verbHelp(const Command &command)
+QString subcommandHelp(const Command &command)
 {
     QList<HelpRow> positionalRows;
     QList<HelpRow> options;
     for (const CommandOption &option : command.options)
         (option.isPositional() ? positionalRows : options).append(optionRow(option));
     options.append(helpOptionRow());
-    QString text = usageLine(verbSynopsis(command)) + formatParagraph(command.description) +
-                   formatParagraph(command.details);
+    QString text = usageLine(subcommandSynopsis(command)) + formatParagraph(command.description) +
+                   formatParagraph(command.longDescription);
     if (!positionalRows.isEmpty())
         text += formatSection(Text::tr("Arguments:"), positionalRows);
     text += formatSection(Text::tr("Options:"), options);

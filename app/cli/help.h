@@ -21,13 +21,13 @@ HelpRow optionRow(const CommandOption &option);
 QString programHelp(const QList<Command> &commands);
 
 /// Returns the help text of one subcommand, as printed by `das-setup check --help`, for example.
-QString verbHelp(const Command &command);
+QString subcommandHelp(const Command &command);
 
 /// Returns the text that follows the command's name in its usage line, such as " PLAN [--json]",
 /// including the leading space.
 QString usageArguments(const Command &command);
 
 /// Returns the usage line of a subcommand, such as "das-setup diff PLAN [--node ID] [--json]".
-QString verbSynopsis(const Command &command);
+QString subcommandSynopsis(const Command &command);
 
 } // namespace das

@@ -20,7 +20,7 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
 {
     for (const Issue &issue : issues) {
         if (issue.severity == Severity::Error)
-            context.exitCode = ExitNegative;
+            context.exitCode = ExitIssuesFound;
         if (!context.wantsJson()) {
             context.printMessage(formatIssue(issue));
             continue;
@@ -38,15 +38,15 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
 bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &context)
 {
     const auto count = static_cast<int>(remoteImport.subjects().size());
-    const auto askForConfirmation = [&](const QString &linePrefix, const QString &confirmingFlag,
+    const auto askForConfirmation = [&](const QString &linePrefix, const QString &autoConfirmFlag,
                                         const QString &question) {
         for (const QString &hostDescription : remoteImport.subjects())
             context.printMessage(linePrefix.leftJustified(12) + hostDescription);
-        const bool isConfirmed = context.hasFlag(confirmingFlag) || context.askYesNo(question);
-        if (!isConfirmed && !context.isAtTerminal())
+        const bool isAnsweredYes = context.hasFlag(autoConfirmFlag) || context.askYesNo(question);
+        if (!isAnsweredYes && !context.isAtTerminal())
             context.printMessage(
-                Text::tr("Skipped; %1 answers the question: %2").arg(confirmingFlag, question));
-        return isConfirmed;
+                Text::tr("Skipped; %1 answers the question: %2").arg(autoConfirmFlag, question));
+        return isAnsweredYes;
     };
     switch (remoteImport.question()) {
     case RemoteImport::Question::HostKeys:
@@ -75,13 +75,13 @@ std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const
 {
     RemoteImport remoteImport(addresses, context.text(u"--settings"_s));
     const auto neverCancel = [] { return false; };
-    Result<> runResult = remoteImport.run(neverCancel);
-    for (; runResult && remoteImport.question() != RemoteImport::Question::None;
-         runResult = remoteImport.run(neverCancel)) {
+    Result<> importStepResult = remoteImport.run(neverCancel);
+    for (; importStepResult && remoteImport.question() != RemoteImport::Question::None;
+         importStepResult = remoteImport.run(neverCancel)) {
         if (!askUserToContinueImport(remoteImport, context))
             remoteImport.decline();
     }
-    const Result<ImportedCluster> importedCluster = runResult.and_then(
+    const Result<ImportedCluster> importedCluster = importStepResult.and_then(
         [&] { return remoteImport.import(folder, context.text(u"--product"_s), paths); });
     if (!importedCluster)
         context.reportError(ExitFailure, importedCluster.error());
@@ -148,7 +148,7 @@ Command importCommand()
          u"das-setup import /srv/receiver1/das /srv/receiver2/das --out found.dasplan"_s,
          u"das-setup diff found.dasplan"_s},
         {{u"HOME"_s,
-          OptionKind::List,
+          OptionKind::PositionalList,
           Text::tr("USER@HOST of a node, or the installation folders or snapshots of all nodes"),
           {},
           Completion::file(u"snapshot"_s)},
@@ -158,7 +158,7 @@ Command importCommand()
           Text::tr("The product, if it is not detected. For ids, see `das-setup products`"),
           u"ID"_s, Completion::oneOf(productIds)},
          {u"--yes"_s, OptionKind::Flag, Text::tr("Signs in to the other members without asking")},
-         newKeysOption(),
+         trustNewHostKeysOption(),
          settingsOption(),
          {u"--json"_s, OptionKind::Flag,
           Text::tr("Prints the issues instead of the plan, as a JSON array of objects with these "

@@ -14,12 +14,12 @@ static_assert(std::atomic_bool::is_always_lock_free); // Required for use in a s
 Interruption::Interruption()
 {
     wasSignalReceived = false;
-    struct sigaction action {};
-    action.sa_handler = [](int) { wasSignalReceived = true; };
-    action.sa_flags = SA_RESTART;
-    ::sigaction(SIGINT, &action, &m_previousSigint);
-    ::sigaction(SIGTERM, &action, &m_previousSigterm);
-    ::sigaction(SIGHUP, &action, &m_previousSighup);
+    struct sigaction recordSignalAction {};
+    recordSignalAction.sa_handler = [](int) { wasSignalReceived = true; };
+    recordSignalAction.sa_flags = SA_RESTART;
+    ::sigaction(SIGINT, &recordSignalAction, &m_previousSigint);
+    ::sigaction(SIGTERM, &recordSignalAction, &m_previousSigterm);
+    ::sigaction(SIGHUP, &recordSignalAction, &m_previousSighup);
     if (m_previousSighup.sa_handler == SIG_IGN) // Under nohup, keep ignoring SIGHUP.
         ::sigaction(SIGHUP, &m_previousSighup, nullptr);
 }
@@ -31,7 +31,7 @@ Interruption::~Interruption()
     ::sigaction(SIGHUP, &m_previousSighup, nullptr);
 }
 
-bool Interruption::isRequested() const
+bool Interruption::isStopRequested() const
 {
     return wasSignalReceived;
 }

@@ -14,7 +14,7 @@ public:
     ~Interruption();
     Q_DISABLE_COPY_MOVE(Interruption)
 
-    bool isRequested() const;
+    bool isStopRequested() const;
 
 private:
     struct sigaction m_previousSigint {};

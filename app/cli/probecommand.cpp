@@ -92,15 +92,15 @@ void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds time
                    CommandContext &context)
 {
     ProbeRunner runner;
-    QList<QFuture<ProbeReport>> futures;
-    futures.reserve(tasks.size());
+    QList<QFuture<ProbeReport>> pendingReports;
+    pendingReports.reserve(tasks.size());
     for (const ProbeTask &task : tasks)
-        futures.append(runner.start(task, timeout));
-    for (QFuture<ProbeReport> &future : futures) {
+        pendingReports.append(runner.start(task, timeout));
+    for (QFuture<ProbeReport> &future : pendingReports) {
         future.waitForFinished();
         for (const ProbeReport &report : future.results()) {
             if (report.status == ProbeStatus::Failed)
-                context.exitCode = ExitNegative;
+                context.exitCode = ExitIssuesFound;
             context.printListItem(formatProbeReport(report), probeReportToJson(report));
         }
     }
@@ -138,7 +138,7 @@ Command probeCommand()
              jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
              {u"--only"_s, OptionKind::Text,
               Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
-              u"NAME,..."_s, Completion::listOf(probeNames)},
+              u"NAME,..."_s, Completion::severalOf(probeNames)},
              {u"--timeout"_s,
               OptionKind::Text,
               Text::tr("Timeout for each target, in seconds"),

@@ -13,7 +13,7 @@ void runProducts(CommandContext &context)
 {
     const Result<QList<ProductProfile>> profiles = loadProfiles();
     if (!profiles)
-        return context.reportError(context.hasFlag(u"--check"_s) ? ExitNegative : ExitFailure,
+        return context.reportError(context.hasFlag(u"--check"_s) ? ExitIssuesFound : ExitFailure,
                                    profiles.error());
     for (const ProductProfile &profile : *profiles)
         context.printListItem(profile.id + u'\t' + profile.title,

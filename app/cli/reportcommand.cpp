@@ -17,11 +17,12 @@ void writeReport(CommandContext &context)
     const std::optional<ClusterWork> work = loadPlan(file, context);
     if (!work)
         return;
-    const QString date =
+    const QString reportTimestamp =
         QLocale::c().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
     context.write(context.text(u"--out"_s),
                   clusterReport(work->profile, work->plan,
-                                {QFileInfo(file).completeBaseName(), date, writtenTable(work->plan),
+                                {QFileInfo(file).completeBaseName(), reportTimestamp,
+                                 writtenTable(work->plan),
                                  topologyState(work->plan, validate(work->plan, work->profile))}));
 }
 

@@ -54,11 +54,11 @@ void refuse(const QList<EditedFile> &edited, CommandContext &context)
 {
     for (const EditedFile &file : edited) {
         const FileChange change{file.path, file.current, file.saved, 0644, false, false, {}};
-        context.printText(unifiedDiff(file.home, change, PasswordVisibility::Masked).unified);
+        context.printMultilineText(unifiedDiff(file.home, change, PasswordVisibility::Masked).unified);
         context.printMessage(file.home + u'/' + file.path + u": "_s +
                              Text::tr("was edited after the last deployment"));
     }
-    context.reportError(ExitNegative,
+    context.reportError(ExitIssuesFound,
                         {Text::tr("nothing was changed; --force restores the files and keeps a "
                                   "backup of the edited ones")});
 }
@@ -115,7 +115,7 @@ Command restoreCommand()
             {u"das-setup restore /srv/receiver1/das /srv/receiver2/das"_s,
              u"das-setup restore /srv/receiver1/das --list"_s},
             {{u"HOME"_s,
-              OptionKind::List,
+              OptionKind::PositionalList,
               Text::tr("The installation folders"),
               {},
               Completion::folder()},

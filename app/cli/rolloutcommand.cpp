@@ -66,7 +66,7 @@ ProgressCallback progressPrinter(const Interruption &interruption, const Command
                 context.printMessage(line);
             told.insert(node.node, line);
         }
-        if (interruption.isRequested() && !std::exchange(isStopping, true))
+        if (interruption.isStopRequested() && !std::exchange(isStopping, true))
             context.printMessage(
                 Text::tr("Stopping after the current step. Running servers keep running"));
         return !isStopping;
@@ -128,7 +128,7 @@ std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd
     while (end && std::ranges::any_of(end->nodes, isNewHost)) { // a slow one may show up later
         if (!areKeysAccepted(end->nodes, context)) {
             context.reportError(
-                ExitNegative,
+                ExitIssuesFound,
                 {Text::tr("nothing was changed; use --new-keys to trust unknown host keys")});
             return std::nullopt;
         }
@@ -218,12 +218,12 @@ void runRollout(CommandContext &context)
         context.printMessage(Text::tr(
             "To start the stopped nodes again, run `das-setup rollout` with the previous plan"));
     if (!end->isDone)
-        context.exitCode = ExitNegative;
+        context.exitCode = ExitIssuesFound;
 }
 
 } // namespace
 
-CommandOption newKeysOption()
+CommandOption trustNewHostKeysOption()
 {
     return {u"--new-keys"_s, OptionKind::Flag,
             Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
@@ -267,7 +267,7 @@ Command rolloutCommand()
               "The user that owns the installation folders and runs the servers. Requires sudo. "
               "Default: the owner of each folder, who must be the SSH user unless that is root"),
           u"NAME"_s, Completion::user()},
-         newKeysOption(),
+         trustNewHostKeysOption(),
          settingsOption(),
          secretsOption()},
         runRollout};

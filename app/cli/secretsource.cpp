@@ -31,22 +31,22 @@ class TerminalEchoBlocker {
 public:
     TerminalEchoBlocker()
     {
-        m_isTerminal = tcgetattr(STDIN_FILENO, &m_originalTerminalSettings) == 0;
+        m_isStdinTerminal = tcgetattr(STDIN_FILENO, &m_originalTerminalSettings) == 0;
         termios noEchoSettings = m_originalTerminalSettings;
         noEchoSettings.c_lflag &= ~tcflag_t(ECHO);
-        if (m_isTerminal)
+        if (m_isStdinTerminal)
             tcsetattr(STDIN_FILENO, TCSAFLUSH, &noEchoSettings);
     }
     ~TerminalEchoBlocker()
     {
-        if (m_isTerminal)
+        if (m_isStdinTerminal)
             tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_originalTerminalSettings);
     }
     Q_DISABLE_COPY_MOVE(TerminalEchoBlocker)
 
 private:
     termios m_originalTerminalSettings{};
-    bool m_isTerminal = false;
+    bool m_isStdinTerminal = false;
 };
 
 /// Returns whether `key` is a valid name for a password in the secrets file, such as "svn.password"
@@ -96,16 +96,16 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
                      const CommandContext &context, Secrets &secrets)
 {
     QEventLoop loop;
-    int pendingReplyCount = 0;
+    int pendingKeyringReadCount = 0;
     for (const QString &name : names) {
         const QString key = keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
             continue;
-        ++pendingReplyCount;
+        ++pendingKeyringReadCount;
         context.streams.keyring->read(key, [&, name](const KeyringReply &reply) {
             if (reply.kind == KeyringReply::Done)
                 secrets.insert(name, reply.password);
-            if (--pendingReplyCount == 0)
+            if (--pendingKeyringReadCount == 0)
                 loop.quit();
         });
     }
@@ -113,7 +113,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
         if (context.isAtTerminal())
             context.printMessage(Text::tr("Waiting for the keyring. You may have to unlock it."));
     });
-    if (pendingReplyCount > 0)
+    if (pendingKeyringReadCount > 0)
         loop.exec();
 }
 
@@ -158,7 +158,7 @@ Error missingPasswordError(const QString &name)
 
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
-                            const QStringList &optionalNames)
+                            const QStringList &optionalPasswordNames)
 {
     Secrets secrets;
     if (!secretsFile.isEmpty()) {
@@ -166,16 +166,15 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
         if (!readResult)
             return tl::unexpected(readResult.error());
     }
-    const QString firstConnectionPasswordName =
-        u"connections.%1.password"_s.arg(plan.connection().name);
-    if (secrets.contains(firstConnectionPasswordName) && !secrets.contains(kDatabasePasswordName))
-        secrets.insert(kDatabasePasswordName, secrets.take(firstConnectionPasswordName));
+    const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets.contains(databasePasswordAlias) && !secrets.contains(kDatabasePasswordName))
+        secrets.insert(kDatabasePasswordName, secrets.take(databasePasswordAlias));
     for (const auto &[name, password] : context.streams.environment.asKeyValueRange()) {
-        if ((requiredNames + optionalNames).contains(name) && !secrets.contains(name))
+        if ((requiredNames + optionalPasswordNames).contains(name) && !secrets.contains(name))
             secrets.insert(name, password);
     }
     if (context.streams.keyring != nullptr)
-        readFromKeyring(requiredNames + optionalNames, plan, context, secrets);
+        readFromKeyring(requiredNames + optionalPasswordNames, plan, context, secrets);
     for (const QString &name : requiredNames) {
         if (secrets.contains(name))
             continue;
@@ -184,7 +183,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
             return tl::unexpected(missingPasswordError(name));
         secrets.insert(name, *value);
     }
-    for (const QString &name : optionalNames) {
+    for (const QString &name : optionalPasswordNames) {
         if (secrets.contains(name) || !shouldPromptFor(name, plan))
             continue;
         const QString question = Text::tr("%1 (press Enter to keep the current one)").arg(name);
@@ -196,10 +195,10 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
 }
 
 bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandContext &context,
-                 const QStringList &optionalNames)
+                 const QStringList &optionalPasswordNames)
 {
-    const Result<Secrets> secrets =
-        readSecrets(context.text(u"--secrets"_s), requiredNames, work.plan, context, optionalNames);
+    const Result<Secrets> secrets = readSecrets(context.text(u"--secrets"_s), requiredNames,
+                                                work.plan, context, optionalPasswordNames);
     if (secrets)
         work.secrets = *secrets;
     else

@@ -11,12 +11,12 @@ namespace das {
 /// accessible to other users. The error never contains a password.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
-                            const QStringList &optionalNames = {});
+                            const QStringList &optionalPasswordNames = {});
 
 /// Collects the named passwords and stores them in `work`. On failure, prints the error, sets the
 /// exit code to ExitUsage and returns false.
 bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandContext &context,
-                 const QStringList &optionalNames = {});
+                 const QStringList &optionalPasswordNames = {});
 
 /// Collects all passwords that the plan needs and stores them in `work`. Returns false on failure.
 /// If `arePasswordsOptional` is true, a missing password is not a failure.

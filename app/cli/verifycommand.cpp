@@ -111,7 +111,7 @@ void runVerify(CommandContext &context)
     if (std::ranges::none_of(nodes, hasLog))
         context.exitCode = ExitFailure;
     if (context.exitCode == ExitDone && !std::ranges::all_of(verdicts, &NodeVerdict::isFine))
-        context.exitCode = ExitNegative;
+        context.exitCode = ExitIssuesFound;
 }
 
 } // namespace
@@ -128,7 +128,7 @@ Command verifyCommand()
         {planOption(),
          {u"--logs"_s, OptionKind::Repeatable,
           Text::tr("Reads this log instead of the one in the installation folder"), u"NODE=FILE"_s,
-          Completion::nodeAndFile()},
+          Completion::nodeEqualsFile()},
          jsonOption(u"node, state, members, missing, errors, warnings"_s)},
         runVerify};
 }

@@ -12,11 +12,11 @@ using Kind = Completion::Kind;
 /// Returns the first sentence of a help text, as a short description for tab completion.
 QString firstSentence(const QString &help)
 {
-    const QString sentence = help.section(u". "_s, 0, 0);
-    return sentence.endsWith(u'.') ? sentence.chopped(1) : sentence;
+    const QString textBeforeFullStop = help.section(u". "_s, 0, 0);
+    return textBeforeFullStop.endsWith(u'.') ? textBeforeFullStop.chopped(1) : textBeforeFullStop;
 }
 
-QString quotedWords(QStringList words)
+QString joinShellQuoted(QStringList words)
 {
     for (QString &word : words)
         word = shellQuoted(word);
@@ -34,9 +34,9 @@ QString valueCompletionCode(const Program &program, const Completion &completion
     case Kind::Folder:
         return prefix + u"_folders"_s;
     case Kind::Choice:
-        return prefix + u"_words "_s + quotedWords(completion.choices());
+        return prefix + u"_words "_s + joinShellQuoted(completion.listChoices());
     case Kind::ChoiceList:
-        return prefix + u"_list "_s + quotedWords(completion.choices());
+        return prefix + u"_list "_s + joinShellQuoted(completion.listChoices());
     case Kind::Node:
         return prefix + u"_nodes"_s;
     case Kind::NodeFile:
@@ -51,25 +51,25 @@ QString valueCompletionCode(const Program &program, const Completion &completion
 
 /// Returns the bash `case` branches that complete the options of one subcommand. For example, the
 /// branch "bundle:--out) ... ;;" completes the value in `das-setup bundle --out`.
-QString bashCaseBranches(const Program &program, const QString &verb, const Command &command,
-                         const QList<InfoOption> &infoOptions)
+QString bashCaseBranches(const Program &program, const QString &subcommandName,
+                         const Command &command, const QList<PrintAndExitOption> &infoOptions)
 {
     const QString branchFormat = u"    %1:%2) %3 ;;\n"_s;
-    QString branches;
+    QString caseBranches;
     QStringList names;
     for (const CommandOption &option : command.options) {
         const QString name = option.isPositional() ? u"argument"_s : option.name;
         if (!option.isPositional())
             names.append(name);
         if (option.kind != OptionKind::Flag)
-            branches +=
-                branchFormat.arg(verb, name, valueCompletionCode(program, option.completion));
+            caseBranches += branchFormat.arg(subcommandName, name,
+                                             valueCompletionCode(program, option.completion));
     }
-    for (const InfoOption &option : infoOptions)
+    for (const PrintAndExitOption &option : infoOptions)
         names.append(option.name);
     const QString optionNameCompletionCode =
-        shellFunctionPrefix(program) + u"_words "_s + quotedWords(names);
-    return branches + branchFormat.arg(verb, u"options"_s, optionNameCompletionCode);
+        shellFunctionPrefix(program) + u"_words "_s + joinShellQuoted(names);
+    return caseBranches + branchFormat.arg(subcommandName, u"options"_s, optionNameCompletionCode);
 }
 
 QString zshDescription(const QString &help)
@@ -87,43 +87,43 @@ QString zshOptionSpec(const Program &program, const CommandOption &option)
     const QString completionCode = valueCompletionCode(program, option.completion);
     const QString action = completionCode.isEmpty() ? QString() : u'{' + completionCode + u'}';
     if (option.isPositional()) {
-        const QString count = option.kind == OptionKind::List ? u"*"_s : QString();
+        const QString count = option.kind == OptionKind::PositionalList ? u"*"_s : QString();
         return u"%1:%2:%3"_s.arg(count, option.name, action);
     }
     const QString description = zshDescription(option.help);
     if (option.kind == OptionKind::Flag)
         return option.name + description;
-    const QString specificationFormat =
+    const QString optionSpecFormat =
         option.kind == OptionKind::Repeatable ? u"*%1%2:*-*:%3:%4"_s : u"%1=%2:%3:%4"_s;
-    return specificationFormat.arg(option.name, description, option.value, action);
+    return optionSpecFormat.arg(option.name, description, option.value, action);
 }
 
 /// Returns the option specifications of `command` for zsh's _arguments function, one per line.
-QString zshArguments(const Program &program, const Command &command,
-                     const QList<InfoOption> &infoOptions)
+QString zshOptionSpecLines(const Program &program, const Command &command,
+                           const QList<PrintAndExitOption> &infoOptions)
 {
-    QStringList specifications;
-    for (const InfoOption &option : infoOptions) {
+    QStringList optionSpecs;
+    for (const PrintAndExitOption &option : infoOptions) {
         for (const QString &name : {option.shortName, option.name}) {
             if (!name.isEmpty())
-                specifications.append(u"(- *)"_s + name + zshDescription(option.help));
+                optionSpecs.append(u"(- *)"_s + name + zshDescription(option.help));
         }
     }
     for (const CommandOption &option : command.options)
-        specifications.append(zshOptionSpec(program, option));
+        optionSpecs.append(zshOptionSpec(program, option));
     QString arguments;
-    for (const QString &specification : specifications)
-        arguments += u" \\\n    "_s + shellQuoted(specification);
+    for (const QString &optionSpec : optionSpecs)
+        arguments += u" \\\n    "_s + shellQuoted(optionSpec);
     return arguments;
 }
 
 /// Returns one fish `complete` command for each option of `command`. Each of these lines starts
 /// with `linePrefix`.
-QString fishCommandRules(const Program &program, const QString &linePrefix, const Command &command,
-                         const QList<InfoOption> &infoOptions)
+QString fishCompleteCommands(const Program &program, const QString &linePrefix,
+                             const Command &command, const QList<PrintAndExitOption> &infoOptions)
 {
     QString rules;
-    for (const InfoOption &option : infoOptions) {
+    for (const PrintAndExitOption &option : infoOptions) {
         rules += linePrefix + u" -l "_s + option.name.sliced(2);
         if (!option.shortName.isEmpty())
             rules += u" -s "_s + option.shortName.sliced(1);
@@ -146,32 +146,32 @@ QString fishCommandRules(const Program &program, const QString &linePrefix, cons
 
 } // namespace
 
-QString bashRules(const Program &program)
+QString bashCompletionCode(const Program &program)
 {
     if (program.verbs.isEmpty())
         return bashCaseBranches(program, u"*"_s, program.command, program.infoOptions);
-    QString branches = bashCaseBranches(program, {}, program.command, program.infoOptions);
+    QString caseBranches = bashCaseBranches(program, {}, program.command, program.infoOptions);
     QStringList names;
     for (const Command &verb : program.verbs) {
         names.append(verb.name);
-        branches += bashCaseBranches(program, verb.name, verb, program.subcommandInfoOptions);
+        caseBranches += bashCaseBranches(program, verb.name, verb, program.subcommandInfoOptions);
     }
     return u"    :argument) %1_words %2 ;;\n"_s.arg(shellFunctionPrefix(program),
-                                                    quotedWords(names)) +
-           branches;
+                                                    joinShellQuoted(names)) +
+           caseBranches;
 }
 
-QString zshRules(const Program &program)
+QString zshCompletionCode(const Program &program)
 {
-    const QString arguments = zshArguments(program, program.command, program.infoOptions);
+    const QString arguments = zshOptionSpecLines(program, program.command, program.infoOptions);
     if (program.verbs.isEmpty())
         return u"_arguments"_s + arguments + u'\n';
     QString verbs;
-    QString branches;
+    QString caseBranches;
     for (const Command &verb : program.verbs) {
         verbs += u"    "_s + shellQuoted(verb.name + u':' + verb.description) + u'\n';
-        branches += u"arguments:%1) _arguments%2 ;;\n"_s.arg(
-            verb.name, zshArguments(program, verb, program.subcommandInfoOptions));
+        caseBranches += u"arguments:%1) _arguments%2 ;;\n"_s.arg(
+            verb.name, zshOptionSpecLines(program, verb, program.subcommandInfoOptions));
     }
     return uR"(local curcontext=$curcontext state line
 local -a verbs=(
@@ -181,25 +181,26 @@ _arguments -C%2 \
 case $state:$words[1] in
 verb:*) _describe verb verbs ;;
 %3esac
-)"_s.arg(verbs, arguments, branches);
+)"_s.arg(verbs, arguments, caseBranches);
 }
 
-QString fishRules(const Program &program)
+QString fishCompletionCode(const Program &program)
 {
     const QString fishCommandPrefix = u"complete -c "_s + program.command.name;
     if (program.verbs.isEmpty())
-        return fishCommandRules(program, fishCommandPrefix, program.command, program.infoOptions);
-    const auto linePrefixForSubcommand = [&](const QString &verb) {
+        return fishCompleteCommands(program, fishCommandPrefix, program.command,
+                                    program.infoOptions);
+    const auto linePrefixForSubcommand = [&](const QString &subcommandName) {
         return fishCommandPrefix +
-               u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), verb);
+               u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), subcommandName);
     };
-    QString rules = fishCommandRules(program, linePrefixForSubcommand({}), program.command,
-                                     program.infoOptions);
+    QString rules = fishCompleteCommands(program, linePrefixForSubcommand({}), program.command,
+                                         program.infoOptions);
     for (const Command &verb : program.verbs) {
         rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForSubcommand({}), verb.name,
                                              shellQuoted(verb.description));
-        rules += fishCommandRules(program, linePrefixForSubcommand(verb.name), verb,
-                                  program.subcommandInfoOptions);
+        rules += fishCompleteCommands(program, linePrefixForSubcommand(verb.name), verb,
+                                      program.subcommandInfoOptions);
     }
     return rules;
 }

@@ -19,14 +19,14 @@ namespace das {
 namespace {
 
 /// A file that is made by replacing the placeholders in a template.
-struct TemplatedDocument {
+struct FileFromTemplate {
     QString fileName;
     QString templateName;
     /// The text for each placeholder, by name. A template writes the placeholder as @NAME@.
     QMap<QString, QString> textByPlaceholder;
 };
 
-const InfoOption kHelpOption{u"--help"_s, u"-h"_s, u"Prints the help"_s};
+const PrintAndExitOption kHelpOption{u"--help"_s, u"-h"_s, u"Prints the help"_s};
 
 Program commandLineProgram()
 {
@@ -46,18 +46,18 @@ Program wizardProgram()
                             {u"--version"_s, u"-v"_s, u"Prints the version"_s}}};
 }
 
-TemplatedDocument commandLineManPage(const Program &program)
+FileFromTemplate commandLineManPage(const Program &program)
 {
     return {u"das-setup.1"_s,
             u"das-setup.1.in"_s,
             {{u"OPTIONS"_s, manOptions(program)},
              {u"VERBS"_s, manSubcommands(program)},
-             {u"ENVIRONMENT"_s, manList(environmentVariableRows())},
-             {u"EXIT_CODES"_s, manList(exitCodeRows())},
-             {u"FIRST_STEPS"_s, manList(gettingStartedRows())}}};
+             {u"ENVIRONMENT"_s, manDefinitionList(environmentVariableRows())},
+             {u"EXIT_CODES"_s, manDefinitionList(exitCodeRows())},
+             {u"FIRST_STEPS"_s, manDefinitionList(gettingStartedRows())}}};
 }
 
-TemplatedDocument wizardManPage(const Program &program)
+FileFromTemplate wizardManPage(const Program &program)
 {
     QList<HelpRow> wizardPageRows;
     for (const QString &id : stepIds())
@@ -66,25 +66,27 @@ TemplatedDocument wizardManPage(const Program &program)
             u"das-setup-wizard.1.in"_s,
             {{u"SYNOPSIS"_s, manSynopsis(program)},
              {u"OPTIONS"_s, manOptions(program)},
-             {u"PAGES"_s, manList(wizardPageRows)},
+             {u"PAGES"_s, manDefinitionList(wizardPageRows)},
              {u"EXAMPLES"_s, manExamples(program.command.examples)}}};
 }
 
 /// Returns the completion scripts of `program` for bash, zsh and fish. Each script has the file
 /// name under which its shell looks for it.
-QList<TemplatedDocument> completionScripts(const Program &program)
+QList<FileFromTemplate> completionScripts(const Program &program)
 {
     const QString name = program.command.name;
-    const auto textByPlaceholder = [&](const QString &rules) {
-        return QMap<QString, QString>{
-            {u"PROGRAM"_s, name}, {u"PREFIX"_s, shellFunctionPrefix(program)}, {u"RULES"_s, rules}};
+    const auto textByPlaceholder = [&](const QString &completionCode) {
+        return QMap<QString, QString>{{u"PROGRAM"_s, name},
+                                      {u"PREFIX"_s, shellFunctionPrefix(program)},
+                                      {u"RULES"_s, completionCode}};
     };
-    return {{name, u"completion.bash.in"_s, textByPlaceholder(bashRules(program))},
-            {u'_' + name, u"completion.zsh.in"_s, textByPlaceholder(zshRules(program))},
-            {name + u".fish"_s, u"completion.fish.in"_s, textByPlaceholder(fishRules(program))}};
+    return {{name, u"completion.bash.in"_s, textByPlaceholder(bashCompletionCode(program))},
+            {u'_' + name, u"completion.zsh.in"_s, textByPlaceholder(zshCompletionCode(program))},
+            {name + u".fish"_s, u"completion.fish.in"_s,
+             textByPlaceholder(fishCompletionCode(program))}};
 }
 
-Result<> writeDocument(const TemplatedDocument &document, const QString &templateFolder,
+Result<> writeDocument(const FileFromTemplate &document, const QString &templateFolder,
                        const QString &outputFolder)
 {
     const Result<QByteArray> templateBytes =
@@ -102,17 +104,19 @@ Result<> writeDocument(const TemplatedDocument &document, const QString &templat
     return {};
 }
 
-Result<> writeDocuments(const QStringList &arguments)
+Result<> writeDocuments(const QStringList &commandLineArguments)
 {
-    if (arguments.size() != 3)
+    if (commandLineArguments.size() != 3)
         return fail(u"Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER"_s);
     const Program cliProgram = commandLineProgram();
     const Program wizard = wizardProgram();
-    const QList<TemplatedDocument> manPages{commandLineManPage(cliProgram), wizardManPage(wizard)};
-    for (const TemplatedDocument &document :
+    const QList<FileFromTemplate> manPages{commandLineManPage(cliProgram), wizardManPage(wizard)};
+    for (const FileFromTemplate &document :
          manPages + completionScripts(cliProgram) + completionScripts(wizard)) {
-        if (Result<> written = writeDocument(document, arguments[1], arguments[2]); !written)
-            return written;
+        if (Result<> writeResult =
+                writeDocument(document, commandLineArguments[1], commandLineArguments[2]);
+            !writeResult)
+            return writeResult;
     }
     return {};
 }
@@ -124,8 +128,8 @@ Result<> writeDocuments(const QStringList &arguments)
 int main(int argc, char *argv[])
 {
     const QCoreApplication application(argc, argv);
-    const das::Result<> written = das::writeDocuments(QCoreApplication::arguments());
-    if (!written)
-        QTextStream(stderr) << written.error().text() << Qt::endl;
-    return written ? EXIT_SUCCESS : EXIT_FAILURE;
+    const das::Result<> writeResult = das::writeDocuments(QCoreApplication::arguments());
+    if (!writeResult)
+        QTextStream(stderr) << writeResult.error().text() << Qt::endl;
+    return writeResult ? EXIT_SUCCESS : EXIT_FAILURE;
 }

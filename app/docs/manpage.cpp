@@ -39,28 +39,28 @@ QString manSynopsis(const Program &program)
 QString manOptions(const Program &program)
 {
     QList<HelpRow> rows = optionRows(program.command);
-    for (const InfoOption &option : program.infoOptions) {
+    for (const PrintAndExitOption &option : program.infoOptions) {
         const QString prefix = option.shortName.isEmpty() ? QString() : option.shortName + u", "_s;
         rows.append({prefix + option.name, option.help});
     }
-    return manList(rows);
+    return manDefinitionList(rows);
 }
 
 QString manSubcommands(const Program &program)
 {
     QString lines;
     for (const Command &verb : program.verbs) {
-        lines += u".SS "_s + roffLine(verb.name) + boldLine(verbSynopsis(verb));
+        lines += u".SS "_s + roffLine(verb.name) + boldLine(subcommandSynopsis(verb));
         lines += u".PP\n"_s + roffLine(verb.description + u'.');
-        if (!verb.details.isEmpty())
-            lines += roffLine(verb.details);
-        lines += manList(optionRows(verb));
+        if (!verb.longDescription.isEmpty())
+            lines += roffLine(verb.longDescription);
+        lines += manDefinitionList(optionRows(verb));
         lines += u".PP\nFor example:\n.RS\n"_s + manExamples(verb.examples) + u".RE\n"_s;
     }
     return lines;
 }
 
-QString manList(const QList<HelpRow> &rows)
+QString manDefinitionList(const QList<HelpRow> &rows)
 {
     QString lines;
     for (const HelpRow &row : rows)

@@ -14,7 +14,7 @@ QString manOptions(const Program &program);
 /// Returns a subsection for each subcommand, with its usage, description, options and examples.
 QString manSubcommands(const Program &program);
 /// Returns a list with the name of each row in bold and its text indented below it.
-QString manList(const QList<HelpRow> &rows);
+QString manDefinitionList(const QList<HelpRow> &rows);
 /// Returns example command lines as a block in a fixed-width font.
 QString manExamples(const QStringList &commandLines);
 

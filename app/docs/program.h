@@ -6,7 +6,7 @@ namespace das {
 
 /// An option that prints information and exits, such as --help. The command line parsers add these
 /// options automatically, so Command::options does not list them.
-struct InfoOption {
+struct PrintAndExitOption {
     QString name;      ///< The long option name, such as "--help".
     QString shortName; ///< The short option name, such as "-h". Empty if there is none.
     QString help;
@@ -16,10 +16,10 @@ struct InfoOption {
 struct Program {
     /// The program's name and its global options, which do not belong to a subcommand.
     Command command;
-    QList<InfoOption> infoOptions;
+    QList<PrintAndExitOption> infoOptions;
     QList<Command> verbs = {};
     /// The options that every subcommand has, such as --help.
-    QList<InfoOption> subcommandInfoOptions = {};
+    QList<PrintAndExitOption> subcommandInfoOptions = {};
 };
 
 } // namespace das

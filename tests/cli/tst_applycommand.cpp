@@ -114,7 +114,7 @@ private slots:
         const test::FolderSnapshot before = test::snapshotTree(homes());
 
         const CliRun refused = restore({});
-        QCOMPARE(refused.exitCode, int(ExitNegative));
+        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
         QVERIFY2(refused.out.contains("-<!-- by hand -->"), refused.out.constData());
         QVERIFY(!refused.out.contains("secret"));
         QCOMPARE(test::firstDifference(test::snapshotTree(homes()), before), QString());
@@ -378,7 +378,7 @@ private slots:
             writeFile(axis2, readFile(axis2).value() + "<!-- by hand -->\n", kPublicFileMode));
         const CliRun edited = runCliCommand(
             {u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
-        QCOMPARE(edited.exitCode, int(ExitNegative));
+        QCOMPARE(edited.exitCode, int(ExitIssuesFound));
         QStringList sides;
         QString diffs;
         for (const QJsonValue &value : QJsonDocument::fromJson(edited.out).array()) {

@@ -138,7 +138,7 @@ private slots:
             QVERIFY(QDir().rename(path(u"packs/wso2das-3.0.0-sample"_s), node.home));
         }
         const CliRun before = runCliCommand({u"diff"_s, file});
-        QCOMPARE(before.exitCode, int(ExitNegative));
+        QCOMPARE(before.exitCode, int(ExitIssuesFound));
         for (const NodePlan &node : plan.nodes)
             QVERIFY(unzip(path(u"out/"_s + node.id + u".zip"_s), node.home));
         const CliRun after = runCliCommand({u"diff"_s, file});
@@ -167,7 +167,7 @@ private slots:
         QCOMPARE(holders, QStringList({u"analytics-datasources.xml"_s, u"carbon.xml"_s,
                                        u"master-datasources.xml"_s, u"metrics-datasources.xml"_s}));
         const CliRun diff = runCliCommand({u"diff"_s, m_plan});
-        QCOMPARE(diff.exitCode, int(ExitNegative));
+        QCOMPARE(diff.exitCode, int(ExitIssuesFound));
         QVERIFY(!(diff.out + diff.err).contains("-secret"));
     }
 
@@ -327,7 +327,7 @@ private slots:
         const CliRun check = runCliCommand({u"check"_s, file});
         QCOMPARE(check.exitCode, int(ExitDone));
         const CliRun diff = runCliCommand({u"diff"_s, file});
-        QCOMPARE(diff.exitCode, int(ExitNegative));
+        QCOMPARE(diff.exitCode, int(ExitIssuesFound));
         const CliRun bundle = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(bundle.exitCode, int(ExitDone));
         for (const QByteArray &line : inPack) {
@@ -357,14 +357,14 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         const CliRun other = runCliCommand({u"check"_s, saved(plan)});
-        QCOMPARE(other.exitCode, int(ExitNegative));
+        QCOMPARE(other.exitCode, int(ExitIssuesFound));
         QVERIFY2(other.out.contains("error  pack.product  source  The product pack is WSO2 DAS "
                                     "3.0.0, but the plan is for WSO2 DAS 3.1.0. Change the plan"),
                  other.out.constData());
         QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFileMode));
         plan.source = u"bad.zip"_s;
         const CliRun bad = runCliCommand({u"check"_s, saved(plan)});
-        QCOMPARE(bad.exitCode, int(ExitNegative));
+        QCOMPARE(bad.exitCode, int(ExitIssuesFound));
         QVERIFY2(bad.out.contains("error  pack.unusable  source  "), bad.out.constData());
         plan.source = u"absent.zip"_s; // it may be on another machine
         QCOMPARE(runCliCommand({u"check"_s, saved(plan)}).exitCode, int(ExitDone));
@@ -382,7 +382,7 @@ private slots:
     {
         const CliRun run =
             runCliCommand({u"diff"_s, sample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(array.size() > 5);
         for (const QJsonValue &value : array) {

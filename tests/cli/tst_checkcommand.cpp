@@ -124,7 +124,7 @@ void TestCheckCommand::plan_with_an_error_exits_with_1()
     plan.nodes[4].ip = plan.nodes[0].ip;
     plan.nodes[4].portOffset = 1;
     const Run result = run({u"check"_s, saved(plan)});
-    QCOMPARE(result.exitCode, int(ExitNegative));
+    QCOMPARE(result.exitCode, int(ExitIssuesFound));
     QVERIFY2(result.out.contains(
                  "error  cluster.port.shared  nodes/4/port  receiver1 and indexer1 have the same "
                  "address and port, 192.0.2.205:4000. Use port 4001 for indexer1\n"),
@@ -136,7 +136,7 @@ void TestCheckCommand::issues_are_printed_as_json()
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().port = 0;
     const Run result = run({u"check"_s, u"--json"_s, saved(plan)});
-    QCOMPARE(result.exitCode, int(ExitNegative));
+    QCOMPARE(result.exitCode, int(ExitIssuesFound));
     const QJsonObject first = QJsonDocument::fromJson(result.out).array().first().toObject();
     QCOMPARE(first, (QJsonObject{{u"rule"_s, u"mysql.port.range"_s},
                                  {u"severity"_s, u"error"_s},
@@ -150,7 +150,7 @@ void TestCheckCommand::each_issue_stays_on_one_line()
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.hosts.append({u"a\nb\x1b[31m"_s, u"10.0.0.1"_s});
     const Run result = run({u"check"_s, saved(plan)});
-    QCOMPARE(result.exitCode, int(ExitNegative));
+    QCOMPARE(result.exitCode, int(ExitIssuesFound));
     QVERIFY(result.out.startsWith("error  hosts.name.invalid  hosts/a b [31m  "));
 }
 

@@ -66,7 +66,7 @@ private slots:
         const CliRun check = runCliCommand({u"check"_s, file});
         QVERIFY2(check.exitCode == ExitDone, check.out.constData());
         const CliRun before = runCliCommand({u"diff"_s, file});
-        QCOMPARE(before.exitCode, int(ExitNegative));
+        QCOMPARE(before.exitCode, int(ExitIssuesFound));
         for (const NodePlan &node : plan->nodes)
             QVERIFY(before.out.contains("+++ b/" + node.id.toUtf8() + '/'));
         const CliRun bundle = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});

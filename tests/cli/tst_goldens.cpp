@@ -118,7 +118,7 @@ Result<Outputs> outputsOf(const QString &product, Pattern pattern, const QString
                                    {u"diagram"_s, file, u"--out"_s, path(u"diagram.svg"_s)}};
     for (const QStringList &call : calls) {
         const CliRun run = runCliCommand(call);
-        if (run.exitCode > ExitNegative)
+        if (run.exitCode > ExitIssuesFound)
             return fail(call.first() + u": "_s + QString::fromUtf8(run.err));
         if (call.first() == "check"_L1)
             outputs.insert(u"check.json"_s, run.out);

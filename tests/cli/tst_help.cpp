@@ -57,7 +57,7 @@ QString faultOf(const QString &call)
     const QStringList words = call.split(u' ').mid(2);
     for (const CommandOption &option : command->options) {
         const bool isRequired =
-            option.kind == OptionKind::Required || option.kind == OptionKind::List;
+            option.kind == OptionKind::Required || option.kind == OptionKind::PositionalList;
         const bool isThere = option.isPositional()
                                  ? !words.isEmpty() && !words.first().startsWith(u"--"_s)
                                  : given.contains(option.name);
@@ -78,10 +78,11 @@ QString verbsPage()
     QString list;
     QString verbs;
     for (const Command &command : commands()) {
-        const QString text = command.description + u". "_s + command.details;
+        const QString text = command.description + u". "_s + command.longDescription;
         list += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
         verbs += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
-                 block({verbSynopsis(command)}) + u"\n| option | meaning |\n| --- | --- |\n"_s;
+                 block({subcommandSynopsis(command)}) +
+                 u"\n| option | meaning |\n| --- | --- |\n"_s;
         for (const CommandOption &option : command.options)
             verbs += u"| `%1` | %2%3 |\n"_s.arg(
                 (option.name + u' ' + option.value).trimmed(), option.help,
@@ -115,7 +116,7 @@ void TestHelp::every_verb_has_help()
         const CliRun run = runCliCommand({command.name, u"--help"_s});
         QCOMPARE(run.exitCode, 0);
         const QString help = QString::fromUtf8(run.out);
-        QVERIFY(help.startsWith(u"Usage: "_s + verbSynopsis(command)));
+        QVERIFY(help.startsWith(u"Usage: "_s + subcommandSynopsis(command)));
         QVERIFY2(!command.examples.isEmpty(), qPrintable(command.name));
         QCOMPARE(longOptionsIn(help), acceptedLongOptions(command) + QSet{u"--help"_s});
         for (const CommandOption &option : command.options) {
@@ -138,7 +139,7 @@ void TestHelp::every_help_text_is_translatable()
     QCoreApplication::installTranslator(&marker);
     for (const Command &command : commands()) {
         QVERIFY(command.description.startsWith(u'<'));
-        QVERIFY(command.details.isEmpty() || command.details.startsWith(u'<'));
+        QVERIFY(command.longDescription.isEmpty() || command.longDescription.startsWith(u'<'));
         for (const CommandOption &option : command.options)
             QVERIFY2(option.help.startsWith(u'<'), qPrintable(option.name));
     }
@@ -200,7 +201,7 @@ void TestHelp::man_page_lists_every_verb()
     QSet<QString> all{u"--help"_s, u"--version"_s};
     for (const Command &command : commands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
-        QVERIFY2(section.contains(verbSynopsis(command)), qPrintable(command.name));
+        QVERIFY2(section.contains(subcommandSynopsis(command)), qPrintable(command.name));
         for (const CommandOption &option : command.options)
             QVERIFY2(section.contains(u"\n.TP\n"_s + option.name), qPrintable(option.name));
         for (const QString &example : command.examples)

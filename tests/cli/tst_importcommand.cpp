@@ -139,7 +139,7 @@ private slots:
         const QTemporaryDir folder;
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(u"one"_s)));
         const CliRun run = runCliCommand({u"import"_s, folder.filePath(u"one"_s)});
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const Result<ClusterPlan> plan = planFromJson(run.out, u"output"_s);
         QVERIFY_OK(plan);
         QCOMPARE(plan->nodes.size(), qsizetype(1));
@@ -154,7 +154,7 @@ private slots:
         const QTemporaryDir folder;
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(u"one"_s)));
         const CliRun run = runCliCommand({u"import"_s, folder.filePath(u"one"_s), u"--json"_s});
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(!array.isEmpty());
         const QJsonObject first = array.first().toObject();

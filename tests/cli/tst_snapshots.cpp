@@ -457,7 +457,7 @@ private slots:
         import();
         addNodeLike(u"indexer1"_s);
         save();
-        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitNegative));
+        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
         const CliRun refused =
             runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(refused.err.contains("snapshot.sh --with-secrets"), refused.err.constData());

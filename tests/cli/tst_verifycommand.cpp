@@ -55,7 +55,7 @@ private slots:
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
         const CliRun run = verify();
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.out.count('\n'), 7);
         QVERIFY2(run.out.contains("failed  receiver1  5 of 6 others, missing: dashboard  "),
                  run.out.constData());
@@ -71,7 +71,7 @@ private slots:
                            u"Error in activating analytics data service: null"_s);
         writeLogs();
         const CliRun run = verify();
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.err.startsWith("error  store.datasource  indexer1  "), run.err.constData());
         QVERIFY2(run.err.contains("(3 time"), run.err.constData());
     }
@@ -90,7 +90,7 @@ private slots:
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
         const CliRun run = verify({u"--json"_s});
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.err, QByteArray());
         const QJsonArray nodes = QJsonDocument::fromJson(run.out).array();
         QCOMPARE(nodes.size(), 7);
@@ -111,7 +111,7 @@ private slots:
         writeLogs();
         QVERIFY(QFile::remove(logOf(u"dashboard"_s)));
         const CliRun run = verify();
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.out.contains("failed  dashboard  6 of 6 others  no log\n"),
                  run.out.constData());
         QVERIFY2(run.err.contains(logOf(u"dashboard"_s).toUtf8() + " does not exist"),
@@ -208,7 +208,7 @@ private slots:
         writeLogs();
         write(logOf(u"analyzer2"_s), m_cluster->log(u"analyzer2"_s) + lines);
         const CliRun run = verify();
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.err.count('\n') == 1, run.err.constData());
         QVERIFY2(run.err.contains("error  "_ba + QTest::currentDataTag() + "  "),
                  run.err.constData());

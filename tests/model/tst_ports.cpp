@@ -295,7 +295,7 @@ void TestPorts::each_port_error_is_reported_with_a_fix()
     const QString file = m_folder.filePath(u"wrong.dasplan"_s);
     QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
     const test::CliRun run = test::runCliCommand({u"check"_s, u"--json"_s, file});
-    QCOMPARE(run.exitCode, int(ExitNegative));
+    QCOMPARE(run.exitCode, int(ExitIssuesFound));
     const QJsonObject found = QJsonDocument::fromJson(run.out).array().first().toObject();
     QCOMPARE(found["rule"_L1].toString() + u' ' + found["where"_L1].toString(), error);
     QCOMPARE(found["message"_L1].toString(), issues[0].message);

@@ -223,7 +223,7 @@ private slots:
         m_cluster.java.setFault(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
         setPassword("refused-Passw0rd");
         const test::CliRun failed = run();
-        QCOMPARE(failed.exitCode, int(ExitNegative));
+        QCOMPARE(failed.exitCode, int(ExitIssuesFound));
         QVERIFY2(failed.out.contains("failed      analyzer1"), failed.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
         const QStringList changed{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};

@@ -75,7 +75,7 @@ private slots:
     void new_host_key_is_shown_and_trusted_only_on_request()
     {
         const test::CliRun unasked = look();
-        QVERIFY2(unasked.exitCode == ExitNegative, unasked.err.constData());
+        QVERIFY2(unasked.exitCode == ExitIssuesFound, unasked.err.constData());
         QVERIFY2(unasked.err.contains("new key     receiver1  SHA256:"), unasked.err.constData());
         QVERIFY(!QFile::exists(m_cluster.path(u"known"_s)));
         const test::CliRun trusted = look({u"--new-keys"_s});
@@ -87,7 +87,7 @@ private slots:
     void node_reports_its_missing_requirements()
     {
         const test::CliRun lacking = look();
-        QCOMPARE(lacking.exitCode, int(ExitNegative));
+        QCOMPARE(lacking.exitCode, int(ExitIssuesFound));
         const QByteArray port = QByteArray::number(m_cluster.plan.connection().port);
         QVERIFY2(
             lacking.out.contains("failed      receiver1  127.0.0.1:" + port + " refuses (MySQL)"),
@@ -108,7 +108,7 @@ private slots:
         m_cluster.createFile(u"known"_s, known);
         writeSettings();
         const test::CliRun refused = look({u"--new-keys"_s});
-        QCOMPARE(refused.exitCode, int(ExitNegative));
+        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
         QVERIFY2(refused.out.contains("Its host key has changed"), refused.out.constData());
         QCOMPARE(readFile(m_cluster.path(u"known"_s)).value(), known);
     }

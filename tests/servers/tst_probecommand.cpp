@@ -178,7 +178,7 @@ private slots:
         else
             QFAIL("nothing is broken");
         const CliRun run = probe({u"--json"_s});
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const QStringList failed = checksThat(run.out, u"failed"_s);
         QFETCH(const QString, failure);
         if (failed != QStringList{failure})
@@ -235,7 +235,7 @@ private slots:
         const test::FaultServer silent(test::Fault::Silent);
         m_plan.connection().port = silent.port();
         const CliRun run = probe({u"--only"_s, u"mysql"_s, u"--timeout"_s, u"0.5"_s});
-        QCOMPARE(run.exitCode, int(ExitNegative));
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.out.contains("does not respond within 0.5 s"), run.out.constData());
     }
 

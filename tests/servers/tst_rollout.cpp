@@ -90,7 +90,7 @@ private slots:
         m_cluster.servers.erase(down);
         m_cluster.servers.emplace(std::next(m_cluster.servers.begin()));
         const test::CliRun refused = run();
-        QCOMPARE(refused.exitCode, int(ExitNegative));
+        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
         QVERIFY2(refused.out.contains("failed      receiver2  "), refused.out.constData());
         QVERIFY2(refused.out.contains("Connection refused"), refused.out.constData());
         QVERIFY2(refused.out.contains("reached     receiver1"), refused.out.constData());
@@ -106,7 +106,7 @@ private slots:
     void failed_database_creation_prevents_every_server_start()
     {
         const test::CliRun refused = run();
-        QCOMPARE(refused.exitCode, int(ExitNegative));
+        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
         QVERIFY2(refused.out.contains("failed      receiver1  "), refused.out.constData());
         QVERIFY2(refused.out.contains("Access denied for das"), refused.out.constData());
         QVERIFY2(refused.out.contains("configured  dashboard"), refused.out.constData());
@@ -189,7 +189,7 @@ private slots:
         m_cluster.java.setFault(u"alone"_s, home);
         for (int i = 0; i < 2; ++i) { // the second run finds it running
             const test::CliRun alone = run();
-            QCOMPARE(alone.exitCode, int(ExitNegative));
+            QCOMPARE(alone.exitCode, int(ExitIssuesFound));
             QVERIFY2(
                 alone.out.contains("failed      receiver2  It runs, but is not in one cluster"),
                 alone.out.constData());
@@ -205,7 +205,7 @@ private slots:
         const NodePlan &analyzer = *m_cluster.plan.node(u"analyzer1"_s);
         m_cluster.java.setFault(u"port-taken"_s, analyzer.home);
         const test::CliRun failed = run();
-        QCOMPARE(failed.exitCode, int(ExitNegative));
+        QCOMPARE(failed.exitCode, int(ExitIssuesFound));
         QVERIFY2(failed.out.contains("joined      receiver2  started in 1 s"),
                  failed.out.constData());
         QVERIFY2(failed.out.contains("failed      analyzer1  A port"), failed.out.constData());
