@@ -41,7 +41,7 @@ bool recover(const QList<NodePlan> &nodes, CommandContext &context)
     QStringList homes;
     for (const NodePlan &node : nodes)
         homes.append(node.home);
-    const Result<QStringList> recovered = recoverHomes(homes);
+    const Result<QStringList> recovered = recoverInterruptedDeployments(homes);
     if (!recovered) {
         context.reportError(ExitFailure, recovered.error());
         return false;

@@ -39,18 +39,20 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
             context.printMultilineText(diff.unified);
     };
     for (const NodePlan &node : nodes) {
-        const Result<QList<WrittenFile>> deployedFiles = writtenFiles(node.home);
+        const Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.home);
         if (!deployedFiles)
             return context.reportError(ExitFailure, deployedFiles.error());
         if (deployedFiles->isEmpty())
             context.printMessage(Text::tr("%1: not deployed to %2")
                                      .arg(node.id, node.home.isEmpty() ? u"-"_s : node.home));
-        for (const WrittenFile &file : *deployedFiles) {
+        for (const DeployedFile &file : *deployedFiles) {
             const QByteArray &deployedContent = file.written;
-            const auto isBinary = file.stock.contains('\0') || deployedContent.contains('\0');
-            printDiffs(node.id,
-                       {file.path, file.stock, deployedContent, {}, file.isNew, isBinary, {}},
-                       {u"stock"_s, u"written"_s});
+            const auto isBinary =
+                file.originalContent.contains('\0') || deployedContent.contains('\0');
+            printDiffs(
+                node.id,
+                {file.path, file.originalContent, deployedContent, {}, file.isNew, isBinary, {}},
+                {u"stock"_s, u"written"_s});
             printDiffs(node.id, {file.path, deployedContent, file.current, {}, false, isBinary, {}},
                        {u"written"_s, u"now"_s});
             if (deployedContent != file.current)

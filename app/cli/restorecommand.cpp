@@ -53,7 +53,8 @@ void listSets(const QStringList &homes, CommandContext &context)
 void refuse(const QList<EditedFile> &edited, CommandContext &context)
 {
     for (const EditedFile &file : edited) {
-        const FileChange change{file.path, file.current, file.saved, 0644, false, false, {}};
+        const FileChange change{
+            file.path, file.currentContent, file.contentToRestore, 0644, false, false, {}};
         context.printMultilineText(unifiedDiff(file.home, change, PasswordVisibility::Masked).unified);
         context.printMessage(file.home + u'/' + file.path + u": "_s +
                              Text::tr("was edited after the last deployment"));
@@ -85,8 +86,9 @@ void runRestore(CommandContext &context)
         return listSets(homes, context);
     if (context.hasFlag(u"--remove-restored"_s))
         return removeRestored(homes, context);
-    const Result<RestoreOutcome> outcome = restoreHomes(
-        homes, context.hasFlag(u"--force"_s) ? EditedFiles::Replace : EditedFiles::Refuse);
+    const Result<RestoreOutcome> outcome =
+        restoreHomes(homes, context.hasFlag(u"--force"_s) ? EditedFilePolicy::Replace
+                                                          : EditedFilePolicy::Refuse);
     if (!outcome)
         return context.reportError(ExitFailure, outcome.error());
     if (!outcome->edited.isEmpty())

@@ -32,7 +32,7 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
     for (const HomeChanges &home : homes) {
         QStringList paths{home.home};
         for (const PendingFile &file : home.files) {
-            const Result<QString> targetPath = resolveTargetPath(home.home, file.saved.path);
+            const Result<QString> targetPath = resolveTargetPath(home.home, file.backupRecord.path);
             if (!targetPath)
                 return tl::unexpected(targetPath.error());
             paths.append(*targetPath);
@@ -61,8 +61,8 @@ Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
             return tl::unexpected(resolvedHome.error());
         home.home = *resolvedHome;
     }
-    if (const Result<> sharedPathResult = checkNoSharedPaths(homes); !sharedPathResult)
-        return tl::unexpected(sharedPathResult.error());
+    if (const Result<> uniquePathsResult = checkNoSharedPaths(homes); !uniquePathsResult)
+        return tl::unexpected(uniquePathsResult.error());
     return homes;
 }
 
@@ -81,7 +81,7 @@ int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 /// after the change was computed.
 Result<> storeFileInBackup(BackupSet &backup, const PendingFile &file)
 {
-    const SavedFile &fileRecord = file.saved;
+    const SavedFile &fileRecord = file.backupRecord;
     const bool isNewFile = fileRecord.before.isEmpty();
     const Result<QString> targetPath = resolveTargetPath(backup.home, fileRecord.path);
     const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
@@ -94,12 +94,13 @@ Result<> storeFileInBackup(BackupSet &backup, const PendingFile &file)
         return folderResult;
     backup.files.append(fileRecord);
     if (const Result<> copyResult =
-            isNewFile ? Result<>() : copyFile(*targetPath, backup.oldContentPath(fileRecord));
+            isNewFile ? Result<>()
+                      : copyFile(*targetPath, backup.contentBeforeDeploymentPath(fileRecord));
         !copyResult || fileRecord.after.isEmpty())
         return copyResult;
-    return createFileWithOwnerOf(isNewFile ? ownerReferenceFile(backup.home) : *targetPath,
+    return createFileWithOwnerOf(isNewFile ? fileToCopyOwnerFrom(backup.home) : *targetPath,
                                  modeWithGroupReadIfNeeded(*targetPath, file.mode),
-                                 backup.newContentPath(fileRecord),
+                                 backup.contentAfterDeploymentPath(fileRecord),
                                  qUncompress(file.compressedContent));
 }
 
@@ -110,9 +111,9 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
       home(std::move(folder))
 {
     for (const FileChange &change : changes) {
-        const bool isRemoved = !change.isNew && change.after.isEmpty();
+        const bool removesFile = !change.isNew && change.after.isEmpty();
         files.append({{change.isNew ? QString() : sha256Of(change.before),
-                       isRemoved ? QString() : sha256Of(change.after), change.path},
+                       removesFile ? QString() : sha256Of(change.after), change.path},
                       change.mode,
                       qCompress(change.after, 1)});
         files.last().compressedContent.squeeze();
@@ -148,7 +149,7 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     for (qsizetype i = 0; i < backups->size(); ++i) {
         QStringList changedPaths;
         for (const PendingFile &file : changedHomes->at(i).files)
-            changedPaths.append(file.saved.path);
+            changedPaths.append(file.backupRecord.path);
         appliedHomes.append(
             {changedHomes->at(i).nodeId, homePaths[i], changedPaths, backups->at(i).folder()});
     }

@@ -18,7 +18,7 @@ namespace das {
 namespace {
 
 /// Returns the status of the first folder in `homes` that root does not own, if there is one.
-std::optional<struct stat> firstNonRootFolderStatus(const QStringList &homes)
+std::optional<struct stat> statFirstUserOwnedHome(const QStringList &homes)
 {
     for (const QString &home : homes) {
         struct stat status {};
@@ -48,7 +48,7 @@ void setThreadGroups(const QList<gid_t> &groups)
 
 /// Returns the groups of the folder's owner, primary group first. If the owner is not in the user
 /// database, returns the group of the folder.
-QList<gid_t> folderOwnerGroups(const struct stat &homeStatus)
+QList<gid_t> homeOwnerGroups(const struct stat &homeStatus)
 {
     struct passwd userRecord {};
     struct passwd *matchedUser = nullptr;
@@ -57,10 +57,10 @@ QList<gid_t> folderOwnerGroups(const struct stat &homeStatus)
                      userRecordBuffer.size(), &matchedUser) != 0 ||
         !matchedUser)
         return {homeStatus.st_gid};
-    int groupCount = 1024;
-    QList<gid_t> groups(groupCount);
-    ::getgrouplist(userRecord.pw_name, userRecord.pw_gid, groups.data(), &groupCount);
-    groups.resize(qMin(groupCount, int(groups.size())));
+    int groupListSize = 1024;
+    QList<gid_t> groups(groupListSize);
+    ::getgrouplist(userRecord.pw_name, userRecord.pw_gid, groups.data(), &groupListSize);
+    groups.resize(qMin(groupListSize, int(groups.size())));
     return groups;
 }
 
@@ -68,19 +68,19 @@ QList<gid_t> folderOwnerGroups(const struct stat &homeStatus)
 
 AsOwner::AsOwner(const QStringList &homes)
 {
-    const std::optional<struct stat> homeStatus = firstNonRootFolderStatus(homes);
+    const std::optional<struct stat> homeStatus = statFirstUserOwnedHome(homes);
     if (!homeStatus || ::setfsuid(uid_t(-1)) != 0)
         return;
     m_hasSwitchedUser = true;
     m_previousSupplementaryGroups = threadGroups();
-    const QList<gid_t> groups = folderOwnerGroups(*homeStatus);
-    setThreadGroups(groups);
-    m_previousPrimaryGroup = gid_t(::setfsgid(groups.first()));
+    const QList<gid_t> ownerGroups = homeOwnerGroups(*homeStatus);
+    setThreadGroups(ownerGroups);
+    m_previousPrimaryGroup = gid_t(::setfsgid(ownerGroups.first()));
     // setfsuid() and setfsgid() do not report errors, so read the IDs back (by passing -1) to check
     // that the switch to the owner succeeded.
     std::ignore = ::setfsuid(homeStatus->st_uid);
-    m_hasSwitchFailed = uid_t(::setfsuid(uid_t(-1))) != homeStatus->st_uid ||
-                        gid_t(::setfsgid(gid_t(-1))) != groups.first();
+    m_hasUserSwitchFailed = uid_t(::setfsuid(uid_t(-1))) != homeStatus->st_uid ||
+                            gid_t(::setfsgid(gid_t(-1))) != ownerGroups.first();
 }
 
 AsOwner::~AsOwner()

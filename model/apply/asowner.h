@@ -18,10 +18,10 @@ public:
 
     /// Returns true if root privileges could not be dropped, for example in a container without
     /// CAP_SETUID. The caller must then not write to the installation folders.
-    bool hasFailed() const { return m_hasSwitchFailed; }
+    bool hasFailed() const { return m_hasUserSwitchFailed; }
 
 private:
-    bool m_hasSwitchFailed = false;
+    bool m_hasUserSwitchFailed = false;
     bool m_hasSwitchedUser = false; ///< True if the destructor must switch back to root.
     gid_t m_previousPrimaryGroup = 0;
     QList<gid_t> m_previousSupplementaryGroups;

@@ -37,14 +37,15 @@ Result<QList<SavedFile>> readSavedFilesList(const QString &path)
     QList<SavedFile> files;
     const QStringList lines = QString::fromUtf8(*bytes).split(u'\n', Qt::SkipEmptyParts);
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        const QString hashBefore = lines[i].section(u' ', 0, 0);
-        const QString hashAfter = lines[i].section(u' ', 1, 1);
+        const QString hashBeforeDeployment = lines[i].section(u' ', 0, 0);
+        const QString hashAfterDeployment = lines[i].section(u' ', 1, 1);
         const QString relativePath = lines[i].section(u' ', 2);
         const bool isUnsafePath = relativePath.isEmpty() || relativePath.startsWith(u'/') ||
                                   relativePath.split(u'/').contains(u".."_s);
-        if (isUnsafePath || hashAfter.isEmpty())
+        if (isUnsafePath || hashAfterDeployment.isEmpty())
             return fail(Text::tr("is not a file list of a das-setup backup"), path, int(i) + 1);
-        files.append({parseHashField(hashBefore), parseHashField(hashAfter), relativePath});
+        files.append({parseHashField(hashBeforeDeployment), parseHashField(hashAfterDeployment),
+                      relativePath});
     }
     if (files.isEmpty() && !QDir(QFileInfo(path).path() + u"/files"_s).isEmpty())
         return fail(Text::tr("is damaged: the list of saved files is empty"), path);
@@ -52,10 +53,10 @@ Result<QList<SavedFile>> readSavedFilesList(const QString &path)
 }
 
 /// Returns the name of the file in which a backup lists the symbolic links that the deployment
-/// removed (if `isRemoval` is true) or created.
-QString symlinkListFileName(bool isRemoval)
+/// removed (if `isRemovedByDeployment` is true) or created.
+QString symlinkListFileName(bool isRemovedByDeployment)
 {
-    return isRemoval ? u"unlink"_s : u"link"_s;
+    return isRemovedByDeployment ? u"unlink"_s : u"link"_s;
 }
 
 QStringList readDeploymentHomePaths(const QString &path)
@@ -86,13 +87,13 @@ Result<BackupSet> readBackup(const QString &home, const QString &name)
     if (const Result<QByteArray> folders = readRegularFile(folder.filePath(u"folders"_s)))
         backup.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
     backup.folders.sort();
-    for (const bool isRemoval : {false, true}) {
+    for (const bool isRemovedByDeployment : {false, true}) {
         const Result<QByteArray> symlinkListContent =
-            readRegularFile(folder.filePath(symlinkListFileName(isRemoval)));
+            readRegularFile(folder.filePath(symlinkListFileName(isRemovedByDeployment)));
         const QStringList lines = QFile::decodeName(symlinkListContent.value_or(QByteArray()))
                                       .split(u'\n', Qt::SkipEmptyParts);
         for (qsizetype i = 0; i < lines.size(); i += 2)
-            backup.links.append({lines[i], lines.value(i + 1), isRemoval});
+            backup.changedSymlinks.append({lines[i], lines.value(i + 1), isRemovedByDeployment});
     }
     return backup;
 }
@@ -112,12 +113,12 @@ QString BackupSet::folder() const
     return backupFolder(home) + u'/' + (name.isEmpty() ? u"new"_s : name);
 }
 
-QString BackupSet::oldContentPath(const SavedFile &file) const
+QString BackupSet::contentBeforeDeploymentPath(const SavedFile &file) const
 {
     return folder() + u"/files/"_s + file.path;
 }
 
-QString BackupSet::newContentPath(const SavedFile &file) const
+QString BackupSet::contentAfterDeploymentPath(const SavedFile &file) const
 {
     return folder() + u"/written/"_s + file.path;
 }
@@ -127,7 +128,7 @@ QString backupFolder(const QString &home)
     return home + u"/das-setup-backup"_s;
 }
 
-QString ownerReferenceFile(const QString &home)
+QString fileToCopyOwnerFrom(const QString &home)
 {
     return home + u"/bin/version.txt"_s;
 }
@@ -136,13 +137,14 @@ Result<QList<BackupSet>> listBackups(const QString &home)
 {
     const AsOwner owner({home});
     QList<BackupSet> backups;
-    if (const Result<> accessCheck = checkReadable(backupFolder(home)); !accessCheck)
-        return tl::unexpected(accessCheck.error());
+    if (const Result<> readAccessResult = checkReadable(backupFolder(home)); !readAccessResult)
+        return tl::unexpected(readAccessResult.error());
     const QDir folder(backupFolder(home));
     for (const QString &name :
          folder.entryList({u"*Z-*"_s}, QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
-        if (const Result<> accessCheck = checkReadable(folder.filePath(name)); !accessCheck)
-            return tl::unexpected(accessCheck.error());
+        if (const Result<> readAccessResult = checkReadable(folder.filePath(name));
+            !readAccessResult)
+            return tl::unexpected(readAccessResult.error());
         // Skip a backup that has no "list" file, because it was already partly deleted.
         if (!folder.exists(name + u"/list"_s))
             continue;
@@ -157,6 +159,7 @@ Result<QList<BackupSet>> listBackups(const QString &home)
 QString newBackupName(const QStringList &homes)
 {
     QString timestamp = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
+    // The counter starts with three digits, so that the names sort correctly as text.
     int sequenceNumber = 101;
     for (const QString &home : homes) {
         for (const QString &name : QDir(backupFolder(home)).entryList({u"*Z-*"_s}, QDir::Dirs)) {
@@ -199,7 +202,7 @@ Result<> markBackupsApplied(const QList<BackupSet> &backups)
 
 Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text)
 {
-    return createFileWithOwnerOf(ownerReferenceFile(backup.home), kOwnerOnlyFileMode,
+    return createFileWithOwnerOf(fileToCopyOwnerFrom(backup.home), kOwnerOnlyFileMode,
                                  backup.folder() + u'/' + name, text);
 }
 

@@ -31,7 +31,7 @@ struct SavedLink {
     QString path;
     QString target;
     /// True if the deployment removed the link. Only DAS Setup 1.0.0 removed links.
-    bool isRemoval = false;
+    bool isRemovedByDeployment = false;
 
     bool operator==(const SavedLink &) const = default;
 };
@@ -58,15 +58,15 @@ struct BackupSet {
     /// The folders that the deployment created and that a restore must remove, parents first. A
     /// relative path starts at the installation folder; absolute paths are allowed too.
     QStringList folders;
-    QList<SavedLink> links;
+    QList<SavedLink> changedSymlinks;
 
     /// Returns the path of the backup's folder.
     QString folder() const;
     /// Returns the path at which the backup stores the content that `file` had before the
     /// deployment.
-    QString oldContentPath(const SavedFile &file) const;
+    QString contentBeforeDeploymentPath(const SavedFile &file) const;
     /// Returns the path at which the backup stores the content that the deployment wrote to `file`.
-    QString newContentPath(const SavedFile &file) const;
+    QString contentAfterDeploymentPath(const SavedFile &file) const;
 };
 
 /// The name of the file in a backup that contains the deployed plan.
@@ -77,7 +77,7 @@ QString backupFolder(const QString &home);
 
 /// Returns the path of bin/version.txt. Every installation has this file, so new files copy their
 /// owner from it.
-QString ownerReferenceFile(const QString &home);
+QString fileToCopyOwnerFrom(const QString &home);
 
 /// Returns the backups of an installation folder, oldest first. Fails if one cannot be read.
 Result<QList<BackupSet>> listBackups(const QString &home);

@@ -14,7 +14,7 @@ namespace {
 /// deployed file returns the original content from the backup.
 class OriginalFilesView final : public PackSource {
 public:
-    OriginalFilesView(const PackSource &home, const QList<WrittenFile> &deployedFiles)
+    OriginalFilesView(const PackSource &home, const QList<DeployedFile> &deployedFiles)
         : m_currentInstallation(home),
           m_deployedFiles(deployedFiles)
     {
@@ -22,17 +22,17 @@ public:
 
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
-        const auto file = std::ranges::find(m_deployedFiles, path, &WrittenFile::path);
+        const auto file = std::ranges::find(m_deployedFiles, path, &DeployedFile::path);
         if (file == m_deployedFiles.cend())
             return m_currentInstallation.read(path);
         return file->isNew ? std::nullopt
-                           : std::optional(PackFile{file->stock, file->originalPermissions});
+                           : std::optional(PackFile{file->originalContent, file->originalMode});
     }
 
     QStringList fileNames(const QString &folder) const override
     {
         QStringList names = m_currentInstallation.fileNames(folder);
-        for (const WrittenFile &file : m_deployedFiles) {
+        for (const DeployedFile &file : m_deployedFiles) {
             const QFileInfo info(file.path);
             if (info.path() != folder)
                 continue;
@@ -50,23 +50,23 @@ public:
 
 private:
     const PackSource &m_currentInstallation;
-    const QList<WrittenFile> &m_deployedFiles;
+    const QList<DeployedFile> &m_deployedFiles;
 };
 
 /// Makes `changes` apply to the files that are now on disk. The changes were computed against the
 /// original files, but earlier deployments have since replaced `deployedFiles`.
-void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<WrittenFile> &deployedFiles)
+void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<DeployedFile> &deployedFiles)
 {
-    for (const WrittenFile &file : deployedFiles) {
+    for (const DeployedFile &file : deployedFiles) {
         auto change = std::ranges::find(changes.files, file.path, &FileChange::path);
         // Revert a previously deployed file to its original if the plan no longer changes it.
         if (change == changes.files.end())
             change = changes.files.insert(change, {file.path,
                                                    {},
-                                                   file.stock,
-                                                   file.originalPermissions,
+                                                   file.originalContent,
+                                                   file.originalMode,
                                                    false,
-                                                   file.stock.contains('\0'),
+                                                   file.originalContent.contains('\0'),
                                                    {}});
         change->before = file.current;
         change->isNew = !file.exists;
@@ -89,10 +89,10 @@ bool onlyReordersLines(const FileChange &change)
 Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const NodePlan &node,
                                   const PackSource &home)
 {
-    Result<QList<WrittenFile>> deployedFiles = writtenFiles(node.home);
+    Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.home);
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
-    deployedFiles->removeIf([](const WrittenFile &file) {
+    deployedFiles->removeIf([](const DeployedFile &file) {
         return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s));
     });
     const OriginalFilesView originalFiles(home, *deployedFiles);
@@ -106,13 +106,13 @@ Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const Nod
     // Some changes do nothing but reorder lines, such as the list of cluster members. Drop such a
     // change if the file on disk already satisfies the plan, to avoid a needless rewrite.
     changeBuilder.setPack(home);
-    const Result<NodeChanges> changesToCurrentFiles = changeBuilder.changesFor(node);
-    if (!changesToCurrentFiles)
+    const Result<NodeChanges> stillNeededChanges = changeBuilder.changesFor(node);
+    if (!stillNeededChanges)
         return changes;
-    changes->files.removeIf([&changesToCurrentFiles](const FileChange &change) {
+    changes->files.removeIf([&stillNeededChanges](const FileChange &change) {
         return onlyReordersLines(change) &&
-               std::ranges::find(changesToCurrentFiles->files, change.path, &FileChange::path) ==
-                   changesToCurrentFiles->files.cend();
+               std::ranges::find(stillNeededChanges->files, change.path, &FileChange::path) ==
+                   stillNeededChanges->files.cend();
     });
     return changes;
 }

@@ -20,7 +20,7 @@ namespace das {
 
 namespace {
 
-const QString kLockFolder = u"/lock"_s;
+const QString kLockSubfolderPath = u"/lock"_s;
 
 /// Returns "PID@HOST", the name of the file that a lock holder creates in das-setup-backup/lock.
 /// lock_home() in resources/scripts/common.sh uses the same format.
@@ -49,16 +49,16 @@ tl::unexpected<Error> alreadyLockedError(const QString &home, const QString &loc
         Text::tr("another das-setup is deploying here (process %1 on %2); try again later. If that "
                  "process has ended, remove %3")
             .arg(lockFileName.section(u'@', 0, 0), lockFileName.section(u'@', 1),
-                 backupFolder(home) + kLockFolder),
+                 backupFolder(home) + kLockSubfolderPath),
         home);
 }
 
 /// Fails if the backup folder is or contains a symbolic link, which could redirect writes.
-Result<> checkNoSymlinks(const QString &backupRoot)
+Result<> checkNoSymlinks(const QString &backupFolderPath)
 {
-    QDirIterator files(backupRoot, QDir::AllEntries | QDir::Hidden | QDir::System,
+    QDirIterator files(backupFolderPath, QDir::AllEntries | QDir::Hidden | QDir::System,
                        QDirIterator::Subdirectories);
-    QFileInfo file(backupRoot);
+    QFileInfo file(backupFolderPath);
     while (!file.isSymLink() && files.hasNext())
         file = QFileInfo(files.next());
     if (!file.isSymLink())
@@ -89,10 +89,10 @@ Result<HomeLock> HomeLock::take(const QString &home)
         return fail(
             Text::tr("root cannot switch to the owner of this folder; run das-setup as that user"),
             home);
-    const QString backupRoot = backupFolder(home);
-    if (const Result<> symlinkCheck = checkNoSymlinks(backupRoot); !symlinkCheck)
-        return tl::unexpected(symlinkCheck.error());
-    const QString lockFolder = backupRoot + kLockFolder;
+    const QString backupFolderPath = backupFolder(home);
+    if (const Result<> noSymlinksResult = checkNoSymlinks(backupFolderPath); !noSymlinksResult)
+        return tl::unexpected(noSymlinksResult.error());
+    const QString lockFolder = backupFolderPath + kLockSubfolderPath;
     for (const QString &lockFileName : listLockFiles(lockFolder)) {
         if (isLockHolderPossiblyAlive(lockFileName))
             return alreadyLockedError(home, lockFileName);
@@ -104,7 +104,7 @@ Result<HomeLock> HomeLock::take(const QString &home)
     const QString ownLockFileName = lockFileNameForProcess(::getpid());
     Result<> lockResult = makeFolders(lockFolder, home, kPrivateFolderMode);
     if (lockResult)
-        lockResult = createFileWithOwnerOf(ownerReferenceFile(home), 0600,
+        lockResult = createFileWithOwnerOf(fileToCopyOwnerFrom(home), 0600,
                                            lockFolder + u'/' + ownLockFileName, {});
     if (lockResult)
         lockResult = checkFileOwnerMatchesHome(home, lockFolder + u'/' + ownLockFileName);
@@ -114,7 +114,7 @@ Result<HomeLock> HomeLock::take(const QString &home)
         QDir().rmdir(lockFolder);
         // Remove the backup folder if it is empty. It may have just been created by a user other
         // than the installation's owner, who would then be unable to write backups into it.
-        QDir().rmdir(backupRoot);
+        QDir().rmdir(backupFolderPath);
         return tl::unexpected(lockResult.error());
     }
     // Look for other lock files again. If two processes create their lock files at the same time,
@@ -144,10 +144,10 @@ HomeLock::~HomeLock()
 {
     if (m_lockedHomePath.isEmpty())
         return;
-    BackupSet uncommittedBackup;
-    uncommittedBackup.home = m_lockedHomePath;
-    QDir(uncommittedBackup.folder()).removeRecursively();
-    QDir lockFolder(backupFolder(m_lockedHomePath) + kLockFolder);
+    BackupSet unfinishedBackup;
+    unfinishedBackup.home = m_lockedHomePath;
+    QDir(unfinishedBackup.folder()).removeRecursively();
+    QDir lockFolder(backupFolder(m_lockedHomePath) + kLockSubfolderPath);
     // Try the removal twice, because a leftover lock would block other deployments.
     if (!lockFolder.removeRecursively())
         lockFolder.removeRecursively();

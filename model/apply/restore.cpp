@@ -59,18 +59,18 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes)
     return latestDeployment;
 }
 
-Result<QList<RestoredFile>> filesToRestore(const BackupSet &set)
+Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
 {
-    const AsOwner ownerScope({set.home});
+    const AsOwner ownerScope({backup.home});
     QList<RestoredFile> files;
-    for (const SavedFile &file : set.files) {
+    for (const SavedFile &file : backup.files) {
         const Result<QString> currentHash =
-            resolveTargetPath(set.home, file.path).and_then(hashOfFile);
+            resolveTargetPath(backup.home, file.path).and_then(hashOfFile);
         if (!currentHash)
             return tl::unexpected(currentHash.error());
         if (*currentHash != file.before)
             files.append({{*currentHash, file.before, file.path},
-                          set.oldContentPath(file),
+                          backup.contentBeforeDeploymentPath(file),
                           *currentHash != file.after});
     }
     return files;
@@ -96,10 +96,11 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
     return change;
 }
 
-Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles editedFilePolicy)
+Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
+                                   EditedFilePolicy editedFilePolicy)
 {
     QStringList homes;
-    for (const BackupSet &set : sets) {
+    for (const BackupSet &set : backups) {
         const Result<LocalDeployment> latestDeployment = lastDeployment({set.home});
         if (!latestDeployment)
             return tl::unexpected(latestDeployment.error());

@@ -35,8 +35,8 @@ struct RestoredFile {
     bool operator==(const RestoredFile &) const = default;
 };
 
-/// Returns the files that restoring the backup `set` would change. Fails if a file cannot be read.
-Result<QList<RestoredFile>> filesToRestore(const BackupSet &set);
+/// Returns the files that restoring `backup` would change. Fails if a file cannot be read.
+Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup);
 
 /// Returns the current and the restored content of `file` for a preview. Fails if either cannot be
 /// read.
@@ -45,7 +45,8 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 /// Undoes a deployment by restoring its `backups`. Returns the restored installation folders.
 ///
 /// Fails without changing anything if a folder has been deployed to or restored since `backups`
-/// were read. With EditedFiles::Refuse, it also fails if a user has edited a deployed file.
-Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles editedFilePolicy);
+/// were read. With EditedFilePolicy::Refuse, it also fails if a user has edited a deployed file.
+Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
+                                   EditedFilePolicy editedFilePolicy);
 
 } // namespace das

@@ -40,7 +40,7 @@ Result<QList<EditedFile>> editedFiles(const BackupSet &backup)
             continue;
         const Result<QByteArray> currentContent = readIfPresent(*currentHash, *targetPath);
         const Result<QByteArray> backedUpContent =
-            readIfPresent(file.before, backup.oldContentPath(file));
+            readIfPresent(file.before, backup.contentBeforeDeploymentPath(file));
         if (!currentContent || !backedUpContent)
             return tl::unexpected(currentContent ? backedUpContent.error()
                                                  : currentContent.error());
@@ -56,18 +56,19 @@ Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
     for (SavedFile &file : backup.files) {
         const Result<QString> targetPath = resolveTargetPath(backup.home, file.path);
         const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
-        const Result<QString> backupCopyHash = hashOfFile(backup.newContentPath(file));
+        const Result<QString> backupCopyHash = hashOfFile(backup.contentAfterDeploymentPath(file));
         if (!currentHash || !backupCopyHash)
             return tl::unexpected(currentHash ? backupCopyHash.error() : currentHash.error());
         file.after = *currentHash;
         if (currentHash->isEmpty() || *currentHash == file.before ||
             *currentHash == *backupCopyHash)
             continue;
-        const QString backupCopyPath = backup.newContentPath(file);
+        const QString backupCopyPath = backup.contentAfterDeploymentPath(file);
         const QString temporaryPath = backupCopyPath + u".tmp"_s;
-        const Result<> folderResult =
+        const Result<> makeFoldersResult =
             makeFolders(QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
-        const Result<> removeResult = folderResult ? removeFile(temporaryPath) : folderResult;
+        const Result<> removeResult =
+            makeFoldersResult ? removeFile(temporaryPath) : makeFoldersResult;
         const Result<> copyResult =
             removeResult ? copyFile(*targetPath, temporaryPath) : removeResult;
         if (const Result<> renameResult =
@@ -84,21 +85,22 @@ Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
 Result<> restoreFiles(QList<BackupSet> &backups)
 {
     for (BackupSet &backup : backups) {
-        if (const Result<> saveResult = copyCurrentFilesIntoBackup(backup); !saveResult)
-            return saveResult;
+        if (const Result<> backUpFilesResult = copyCurrentFilesIntoBackup(backup);
+            !backUpFilesResult)
+            return backUpFilesResult;
     }
     for (const BackupSet &backup : std::as_const(backups)) {
-        if (const Result<> markerResult = replaceMetadataFile(backup, u"open"_s, "back\n");
-            !markerResult)
-            return markerResult;
+        if (const Result<> markRestoringResult = replaceMetadataFile(backup, u"open"_s, "back\n");
+            !markRestoringResult)
+            return markRestoringResult;
     }
-    return installFileVersion(backups, FileVersion::Saved);
+    return installFileVersion(backups, FileVersion::BeforeDeployment);
 }
 
 /// Rolls back a failed restore by reinstalling the files that were in place before it started.
 Result<> revertFailedRestore(const QList<BackupSet> &backups)
 {
-    return installFileVersion(backups, FileVersion::Written).and_then([&backups] {
+    return installFileVersion(backups, FileVersion::AfterDeployment).and_then([&backups] {
         return markBackupsApplied(backups);
     });
 }
@@ -143,9 +145,11 @@ Result<std::optional<BackupSet>> newestBackup(const QString &home)
 
 std::optional<BackupSet> newestBackupMatchingName(const QString &home, const QString &name)
 {
-    const Result<std::optional<BackupSet>> latestBackup = newestBackup(home);
-    return latestBackup && *latestBackup && (*latestBackup)->name == name ? *latestBackup
-                                                                          : std::nullopt;
+    const Result<std::optional<BackupSet>> newestBackupAfterLocking = newestBackup(home);
+    return newestBackupAfterLocking && *newestBackupAfterLocking &&
+                   (*newestBackupAfterLocking)->name == name
+               ? *newestBackupAfterLocking
+               : std::nullopt;
 }
 
 /// Returns true if the interrupted deployment that created `backup` had already written all its
@@ -154,9 +158,9 @@ bool wasFullyDeployed(const BackupSet &backup)
 {
     return !backup.isBeingRestored &&
            std::ranges::any_of(backup.homes, [&backup](const QString &home) {
-               const std::optional<BackupSet> siblingBackup =
+               const std::optional<BackupSet> otherHomeBackup =
                    newestBackupMatchingName(home, backup.name);
-               return siblingBackup && siblingBackup->state == BackupState::Applied;
+               return otherHomeBackup && otherHomeBackup->state == BackupState::Applied;
            });
 }
 
@@ -188,21 +192,22 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
-        const Result<std::optional<BackupSet>> latestBackup = newestBackup(*home);
-        if (!latestBackup)
-            return tl::unexpected(latestBackup.error());
-        if (!latestBackup->has_value())
+        const Result<std::optional<BackupSet>> newestBackupAfterLocking = newestBackup(*home);
+        if (!newestBackupAfterLocking)
+            return tl::unexpected(newestBackupAfterLocking.error());
+        if (!newestBackupAfterLocking->has_value())
             continue; // Another process undid the deployment before the lock was acquired.
-        const BackupSet &backup = **latestBackup;
+        const BackupSet &backup = **newestBackupAfterLocking;
         backups.append(backup);
         if (!isInterrupted(backup))
             continue;
         interruptedBackupNames.insert(backup.name);
-        for (const QString &siblingHome : wasFullyDeployed(backup) ? QStringList() : backup.homes) {
-            const std::optional<BackupSet> siblingBackup =
-                newestBackupMatchingName(siblingHome, backup.name);
-            if (siblingBackup && isInterrupted(*siblingBackup))
-                homesToVisit.append(siblingHome);
+        for (const QString &otherDeployedHome :
+             wasFullyDeployed(backup) ? QStringList() : backup.homes) {
+            const std::optional<BackupSet> otherHomeBackup =
+                newestBackupMatchingName(otherDeployedHome, backup.name);
+            if (otherHomeBackup && isInterrupted(*otherHomeBackup))
+                homesToVisit.append(otherDeployedHome);
         }
     }
     if (!interruptedBackupNames.isEmpty())
@@ -213,7 +218,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
 
 } // namespace
 
-Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles editedFilePolicy)
+Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
     const AsOwner ownerScope(homes);
     std::vector<HomeLock> locks; // Declared after `ownerScope`, so the locks are released first.
@@ -227,7 +232,7 @@ Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited
             return tl::unexpected(editedFilesInHome.error());
         outcome.edited.append(*editedFilesInHome);
     }
-    if (!outcome.edited.isEmpty() && editedFilePolicy == EditedFiles::Refuse)
+    if (!outcome.edited.isEmpty() && editedFilePolicy == EditedFilePolicy::Refuse)
         return outcome;
     const Result<QList<RestoredHome>> restoredHomes = restoreBackups(*backups);
     if (!restoredHomes)
@@ -255,7 +260,7 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes)
     return removedBackupPaths;
 }
 
-Result<QStringList> recoverHomes(const QStringList &homes)
+Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
 {
     const AsOwner ownerScope(homes);
     const Result<QStringList> interruptedHomePaths = interruptedHomes(homes);
@@ -271,11 +276,13 @@ Result<QStringList> recoverHomes(const QStringList &homes)
                 continue;
             if (!wasFullyDeployed(backup))
                 partlyDeployedHomes.append(home);
-            else if (const Result<> markResult = markBackupsApplied({backup}); !markResult)
-                return tl::unexpected(markResult.error());
+            else if (const Result<> markAppliedResult = markBackupsApplied({backup});
+                     !markAppliedResult)
+                return tl::unexpected(markAppliedResult.error());
         }
     }
-    const Result<RestoreOutcome> outcome = restoreHomes(partlyDeployedHomes, EditedFiles::Refuse);
+    const Result<RestoreOutcome> outcome =
+        restoreHomes(partlyDeployedHomes, EditedFilePolicy::Refuse);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {

@@ -12,9 +12,9 @@ namespace das {
 /// A file that was edited after it was deployed.
 struct EditedFile {
     QString home;
-    QString path;       ///< Relative to the installation folder.
-    QByteArray current; ///< The current content. Empty if the file was removed.
-    QByteArray saved;   ///< The content to restore. Empty if restoring removes the file.
+    QString path;                ///< Relative to the installation folder.
+    QByteArray currentContent;   ///< The current content. Empty if the file was removed.
+    QByteArray contentToRestore; ///< The content to restore. Empty if restoring removes the file.
 };
 
 struct RestoredHome {
@@ -30,7 +30,7 @@ struct RestoreOutcome {
 };
 
 /// Selects how a restore treats files that were edited after the deployment.
-enum class EditedFiles : quint8 {
+enum class EditedFilePolicy : quint8 {
     Refuse,
     Replace, ///< Overwrite the edited files, but keep their content in the backup.
 };
@@ -40,7 +40,7 @@ enum class EditedFiles : quint8 {
 /// file operation fails.
 ///
 /// If a deployment was interrupted, the function instead undoes that deployment in all its folders.
-Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFiles edited);
+Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy edited);
 
 /// Deletes the backups of undone deployments, which are no longer needed but contain passwords.
 /// Returns their paths. Fails if a folder is locked or a backup cannot be read or deleted.
@@ -49,7 +49,7 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes);
 /// Cleans up after interrupted deployments in the installation folders `homes`. A deployment is
 /// kept if it had written all its files, and undone otherwise. Returns the folders that were
 /// restored. Fails if a user has edited a deployed file or if restoring fails.
-Result<QStringList> recoverHomes(const QStringList &homes);
+Result<QStringList> recoverInterruptedDeployments(const QStringList &homes);
 
 /// Returns the installation folders in `homes` in which a deployment or restore was interrupted.
 /// Fails if a backup cannot be read.

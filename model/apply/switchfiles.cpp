@@ -19,7 +19,8 @@ struct StagedFileChange {
     QString target; ///< The path of the file, with symbolic links resolved.
     /// The temporary copy next to `target`. Empty if the file is to be removed.
     QString stagedCopyPath;
-    std::optional<struct stat> statusWhenStaged; ///< Used to detect concurrent edits of `target`.
+    std::optional<struct stat>
+        targetStatusWhenStaged; ///< Used to detect concurrent edits of `target`.
 };
 
 /// Returns the temporary path for the new version of `target`. The path has an extra suffix, so
@@ -39,44 +40,46 @@ tl::unexpected<Error> concurrentEditError(const QString &path)
 Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion version,
                    QList<StagedFileChange> &stagedChanges)
 {
-    const bool isDeploying = version == FileVersion::Written;
+    const bool isDeploying = version == FileVersion::AfterDeployment;
     const QString &desiredContentHash = isDeploying ? file.after : file.before;
     const Result<QString> target = resolveTargetPath(backup.home, file.path);
     if (!target)
         return tl::unexpected(target.error());
-    const Result<std::optional<struct stat>> statusWhenStaged = statusOf(*target);
+    const Result<std::optional<struct stat>> targetStatusWhenStaged = statusOf(*target);
     const Result<QString> currentHash = hashOfFile(*target);
-    if (!statusWhenStaged || !currentHash)
-        return tl::unexpected(statusWhenStaged ? currentHash.error() : statusWhenStaged.error());
+    if (!targetStatusWhenStaged || !currentHash)
+        return tl::unexpected(targetStatusWhenStaged ? currentHash.error()
+                                                     : targetStatusWhenStaged.error());
     if (*currentHash == desiredContentHash)
         return {};
     if (*currentHash != (isDeploying ? file.before : file.after))
         return isDeploying ? concurrentEditError(*target) : Result<>();
-    StagedFileChange move{*target, {}, *statusWhenStaged};
+    StagedFileChange stagedChange{*target, {}, *targetStatusWhenStaged};
     if (!desiredContentHash.isEmpty()) {
-        const QString backupCopyPath =
-            isDeploying ? backup.newContentPath(file) : backup.oldContentPath(file);
-        move.stagedCopyPath = temporaryPathFor(*target);
+        const QString backupCopyPath = isDeploying ? backup.contentAfterDeploymentPath(file)
+                                                   : backup.contentBeforeDeploymentPath(file);
+        stagedChange.stagedCopyPath = temporaryPathFor(*target);
         const Result<> folderResult =
             makeFolders(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
         if (!folderResult)
             return folderResult;
-        if (const Result<> copyResult = copyFile(backupCopyPath, move.stagedCopyPath); !copyResult)
+        if (const Result<> copyResult = copyFile(backupCopyPath, stagedChange.stagedCopyPath);
+            !copyResult)
             return copyResult;
-        const Result<QString> stagedCopyHash = hashOfFile(move.stagedCopyPath);
+        const Result<QString> stagedCopyHash = hashOfFile(stagedChange.stagedCopyPath);
         if (!stagedCopyHash || *stagedCopyHash != desiredContentHash)
             return stagedCopyHash
                        ? fail(Text::tr("is damaged; nothing was changed"), backupCopyPath)
                        : tl::unexpected(stagedCopyHash.error());
     }
-    stagedChanges.append(move);
+    stagedChanges.append(stagedChange);
     return {};
 }
 
 /// Fails if the file that is about to be replaced or removed has changed since stageFile() read it.
-Result<> checkTargetUnmodified(const StagedFileChange &move)
+Result<> checkTargetUnmodified(const StagedFileChange &stagedChange)
 {
-    const Result<std::optional<struct stat>> currentStatus = statusOf(move.target);
+    const Result<std::optional<struct stat>> currentStatus = statusOf(stagedChange.target);
     if (!currentStatus)
         return tl::unexpected(currentStatus.error());
     const auto hasSameInodeSizeAndTime = [](const struct stat &left, const struct stat &right) {
@@ -84,19 +87,21 @@ Result<> checkTargetUnmodified(const StagedFileChange &move)
                left.st_mtim.tv_sec == right.st_mtim.tv_sec &&
                left.st_mtim.tv_nsec == right.st_mtim.tv_nsec;
     };
-    if (currentStatus->has_value() != move.statusWhenStaged.has_value() ||
-        (move.statusWhenStaged &&
-         !hasSameInodeSizeAndTime(**currentStatus, *move.statusWhenStaged)))
-        return concurrentEditError(move.target);
+    if (currentStatus->has_value() != stagedChange.targetStatusWhenStaged.has_value() ||
+        (stagedChange.targetStatusWhenStaged &&
+         !hasSameInodeSizeAndTime(**currentStatus, *stagedChange.targetStatusWhenStaged)))
+        return concurrentEditError(stagedChange.target);
     return {};
 }
 
-Result<> applyStagedChange(const StagedFileChange &move)
+Result<> applyStagedChange(const StagedFileChange &stagedChange)
 {
-    if (const Result<> concurrentEditCheck = checkTargetUnmodified(move); !concurrentEditCheck)
-        return concurrentEditCheck;
-    return move.stagedCopyPath.isEmpty() ? removeFile(move.target)
-                                         : renameFile(move.stagedCopyPath, move.target);
+    if (const Result<> targetUnmodifiedResult = checkTargetUnmodified(stagedChange);
+        !targetUnmodifiedResult)
+        return targetUnmodifiedResult;
+    return stagedChange.stagedCopyPath.isEmpty()
+               ? removeFile(stagedChange.target)
+               : renameFile(stagedChange.stagedCopyPath, stagedChange.target);
 }
 
 Result<> removeStagedFiles(const QList<BackupSet> &backups)
@@ -132,8 +137,9 @@ bool isSymlinkInto(const QString &link, const QString &home)
 /// the deployment. A link that now points outside the installation folder is never removed.
 Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 {
-    for (const SavedLink &link : backup.links) {
-        const bool shouldLinkExist = link.isRemoval == (version == FileVersion::Saved);
+    for (const SavedLink &link : backup.changedSymlinks) {
+        const bool shouldLinkExist =
+            link.isRemovedByDeployment == (version == FileVersion::BeforeDeployment);
         if (shouldLinkExist == isSymlinkInto(link.path, backup.home))
             continue;
         if (!shouldLinkExist)
@@ -152,10 +158,10 @@ Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version
 {
     // Sync the backups to disk first: after a crash, they are needed to find the temporary files.
     // Then remove any temporary files that an earlier attempt has left.
-    if (const Result<> cleanupResult =
+    if (const Result<> syncAndCleanUpResult =
             flushBackupsToDisk(backups).and_then([&backups] { return removeStagedFiles(backups); });
-        !cleanupResult)
-        return cleanupResult;
+        !syncAndCleanUpResult)
+        return syncAndCleanUpResult;
     QList<StagedFileChange> stagedChanges;
     QStringList foldersToSync;
     for (const BackupSet &backup : backups) {
@@ -168,19 +174,20 @@ Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version
                 return stageResult;
         }
     }
-    for (const StagedFileChange &move : std::as_const(stagedChanges))
-        foldersToSync.append(QFileInfo(move.target).path());
+    for (const StagedFileChange &stagedChange : std::as_const(stagedChanges))
+        foldersToSync.append(QFileInfo(stagedChange.target).path());
     foldersToSync.removeDuplicates();
     if (const Result<> syncResult = syncFileSystems(foldersToSync); !syncResult)
         return syncResult;
-    for (const StagedFileChange &move : std::as_const(stagedChanges)) {
-        if (const Result<> applyResult = applyStagedChange(move); !applyResult)
+    for (const StagedFileChange &stagedChange : std::as_const(stagedChanges)) {
+        if (const Result<> applyResult = applyStagedChange(stagedChange); !applyResult)
             return applyResult;
     }
     for (const BackupSet &backup : backups) {
-        if (const Result<> linkResult = updateSymlinks(backup, version); !linkResult)
-            return linkResult;
-        if (version == FileVersion::Saved)
+        if (const Result<> updateSymlinksResult = updateSymlinks(backup, version);
+            !updateSymlinksResult)
+            return updateSymlinksResult;
+        if (version == FileVersion::BeforeDeployment)
             removeCreatedFolders(backup);
     }
     return syncFileSystems(foldersToSync);

@@ -6,7 +6,7 @@
 namespace das {
 
 /// Selects one of the two versions of a file that a backup contains.
-enum class FileVersion : quint8 { Saved, Written };
+enum class FileVersion : quint8 { BeforeDeployment, AfterDeployment };
 
 /// Copies either the old or the new version of each file from the backups into the installation
 /// folders. A deployment installs the new version, and a restore installs the old one.

@@ -55,28 +55,29 @@ QStringList foldersToCreate(const BackupSet &backup)
              !QFileInfo(backup.home + u'/' + folder).isDir(); folder = QFileInfo(folder).path())
             absentFolderPaths.insert(folder);
     }
-    QStringList folders(absentFolderPaths.cbegin(), absentFolderPaths.cend());
-    folders.sort();
-    return folders;
+    QStringList sortedFolderPaths(absentFolderPaths.cbegin(), absentFolderPaths.cend());
+    sortedFolderPaths.sort();
+    return sortedFolderPaths;
 }
 
-Result<> createBackup(BackupSet &backup, qsizetype homeIndex, const QList<MetadataFile> &metadata,
-                      const BackupFiller &fillBackup)
+Result<> createBackup(BackupSet &backup, qsizetype homeIndex,
+                      const QList<MetadataFile> &metadataFiles, const BackupFiller &fillBackup)
 {
     // Remove the unfinished backup that a crashed das-setup process may have left.
     QDir(backup.folder()).removeRecursively();
     const Result<> createResult = makeFolders(backup.folder(), backup.home, kPrivateFolderMode);
-    if (const Result<> fillResult = createResult ? fillBackup(backup, homeIndex) : createResult;
-        !fillResult)
-        return fillResult;
+    if (const Result<> storeFilesResult =
+            createResult ? fillBackup(backup, homeIndex) : createResult;
+        !storeFilesResult)
+        return storeFilesResult;
     backup.folders = foldersToCreate(backup);
     const Result<QByteArray> fileListContent = formatSavedFilesList(backup.files);
     if (!fileListContent)
         return tl::unexpected(fileListContent.error());
     for (const auto &[name, bytes] :
-         metadata + QList<MetadataFile>{{u"folders"_s, backup.folders.join(u'\n').toUtf8()},
-                                        {u"open"_s, {}},
-                                        {u"list"_s, *fileListContent}}) {
+         metadataFiles + QList<MetadataFile>{{u"folders"_s, backup.folders.join(u'\n').toUtf8()},
+                                             {u"open"_s, {}},
+                                             {u"list"_s, *fileListContent}}) {
         if (const Result<> writeResult = writeMetadataFile(backup, name, bytes); !writeResult)
             return writeResult;
     }
@@ -86,10 +87,10 @@ Result<> createBackup(BackupSet &backup, qsizetype homeIndex, const QList<Metada
 /// Creates the backups, then writes the new files into the installation folders. The caller must
 /// lock the folders first, and must roll back if this function fails.
 Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
-                         const QList<MetadataFile> &metadata, const BackupFiller &fillBackup)
+                         const QList<MetadataFile> &metadataFiles, const BackupFiller &fillBackup)
 {
     for (qsizetype i = 0; i < backups.size(); ++i) {
-        if (const Result<> createResult = createBackup(backups[i], i, metadata, fillBackup);
+        if (const Result<> createResult = createBackup(backups[i], i, metadataFiles, fillBackup);
             !createResult)
             return createResult;
     }
@@ -102,7 +103,7 @@ Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
     }
     // Mark the backups as applied only after all files are in place, because crash recovery
     // assumes that the deployment finished if any of its backups is marked.
-    return installFileVersion(backups, FileVersion::Written).and_then([&backups] {
+    return installFileVersion(backups, FileVersion::AfterDeployment).and_then([&backups] {
         return markBackupsApplied(backups);
     });
 }
@@ -111,7 +112,7 @@ Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
 /// recovery instructions appended if restoring fails too.
 Error rollBackDeployment(QList<BackupSet> &backups, Error error)
 {
-    if (const Result<> restoreResult = installFileVersion(backups, FileVersion::Saved);
+    if (const Result<> restoreResult = installFileVersion(backups, FileVersion::BeforeDeployment);
         !restoreResult) {
         error.message +=
             Text::tr(
@@ -131,7 +132,7 @@ Error rollBackDeployment(QList<BackupSet> &backups, Error error)
 } // namespace
 
 Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
-                                           const QList<MetadataFile> &metadata,
+                                           const QList<MetadataFile> &metadataFiles,
                                            const BackupFiller &fillBackup)
 {
     const Result<std::vector<HomeLock>> locks = lockAllHomes(homes);
@@ -141,8 +142,8 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
     for (qsizetype i = 0; i < backups.size(); ++i)
         backups[i].home = homes[i];
     if (const Result<> writeResult = backUpAndDeploy(
-            backups, homes, QList<MetadataFile>{{u"run.json"_s, homeListJson(homes)}} + metadata,
-            fillBackup);
+            backups, homes,
+            QList<MetadataFile>{{u"run.json"_s, homeListJson(homes)}} + metadataFiles, fillBackup);
         !writeResult)
         return tl::unexpected(rollBackDeployment(backups, writeResult.error()));
     return backups;
@@ -151,11 +152,11 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
 Result<> createBackupCopyFolders(const BackupSet &backup, const SavedFile &file)
 {
     for (const QString &backupCopyPath :
-         {backup.oldContentPath(file), backup.newContentPath(file)}) {
-        const Result<> createResult =
+         {backup.contentBeforeDeploymentPath(file), backup.contentAfterDeploymentPath(file)}) {
+        const Result<> makeFoldersResult =
             makeFolders(QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
-        if (!createResult)
-            return createResult;
+        if (!makeFoldersResult)
+            return makeFoldersResult;
     }
     return {};
 }

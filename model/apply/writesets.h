@@ -20,7 +20,7 @@ struct MetadataFile {
 /// that it created. The callback `fillBackup` supplies the files. `homes` must be canonical paths.
 /// Fails if a folder is locked, has an interrupted deployment or cannot be written.
 Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
-                                           const QList<MetadataFile> &metadata,
+                                           const QList<MetadataFile> &metadataFiles,
                                            const BackupFiller &fillBackup);
 
 /// Creates the parent folders for both backup copies of `file`. Fails if one cannot be created.

@@ -15,18 +15,18 @@ namespace das {
 namespace {
 
 /// One deployment's change to a file.
-struct FileRevision {
+struct DeployedFileChange {
     const BackupSet *backup = nullptr;
     SavedFile file;
 };
 
 /// Reads the original, the last deployed and the current content of one file. `revisions` lists the
 /// deployments that changed the file, oldest first.
-Result<WrittenFile> readWrittenFile(const QList<FileRevision> &revisions)
+Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions)
 {
     const auto &[oldestBackup, oldestRecord] = revisions.first();
     const auto &[newestBackup, newestRecord] = revisions.last();
-    WrittenFile file;
+    DeployedFile file;
     file.path = newestRecord.path;
     file.isNew = oldestRecord.before.isEmpty();
     const QString currentPath = newestBackup->home + u'/' + newestRecord.path;
@@ -34,13 +34,14 @@ Result<WrittenFile> readWrittenFile(const QList<FileRevision> &revisions)
     if (!currentHash)
         return tl::unexpected(currentHash.error());
     file.exists = !currentHash->isEmpty();
-    file.isEdited = std::ranges::none_of(revisions, [&currentHash](const FileRevision &revision) {
-        return revision.file.after == *currentHash;
-    });
-    const QString deployedContentPath = *currentHash == newestRecord.after
-                                            ? currentPath
-                                            : newestBackup->newContentPath(newestRecord);
-    const auto readFileInto = [](const QString &path, QByteArray &bytes) -> Result<> {
+    file.isEdited =
+        std::ranges::none_of(revisions, [&currentHash](const DeployedFileChange &revision) {
+            return revision.file.after == *currentHash;
+        });
+    const QString deployedContentPath =
+        *currentHash == newestRecord.after ? currentPath
+                                           : newestBackup->contentAfterDeploymentPath(newestRecord);
+    const auto readFileIntoBuffer = [](const QString &path, QByteArray &bytes) -> Result<> {
         const Result<QByteArray> fileContent = readRegularFile(path);
         bytes = fileContent.value_or(QByteArray());
         return fileContent ? Result<>() : tl::unexpected(fileContent.error());
@@ -48,31 +49,32 @@ Result<WrittenFile> readWrittenFile(const QList<FileRevision> &revisions)
     Result<> readResult;
     if (!file.isNew) {
         const Result<std::optional<struct stat>> status =
-            statusOf(oldestBackup->oldContentPath(oldestRecord));
-        file.originalPermissions = status && *status ? int((*status)->st_mode & 07777U) : 0644;
-        readResult = readFileInto(oldestBackup->oldContentPath(oldestRecord), file.stock);
+            statusOf(oldestBackup->contentBeforeDeploymentPath(oldestRecord));
+        file.originalMode = status && *status ? int((*status)->st_mode & 07777U) : 0644;
+        readResult = readFileIntoBuffer(oldestBackup->contentBeforeDeploymentPath(oldestRecord),
+                                        file.originalContent);
     }
     if (readResult && file.exists)
-        readResult = readFileInto(currentPath, file.current);
+        readResult = readFileIntoBuffer(currentPath, file.current);
     if (readResult && !newestRecord.after.isEmpty())
-        readResult = readFileInto(deployedContentPath, file.written);
-    return readResult ? Result<WrittenFile>(file) : tl::unexpected(readResult.error());
+        readResult = readFileIntoBuffer(deployedContentPath, file.written);
+    return readResult ? Result<DeployedFile>(file) : tl::unexpected(readResult.error());
 }
 
 } // namespace
 
-Result<QList<WrittenFile>> writtenFiles(const QString &home)
+Result<QList<DeployedFile>> readDeployedFiles(const QString &home)
 {
     const AsOwner ownerScope({home});
     const Result<QList<BackupSet>> backups = listBackups(home);
     if (!backups)
         return tl::unexpected(backups.error());
-    QMap<QString, QList<FileRevision>> revisionsByPath;
+    QMap<QString, QList<DeployedFileChange>> revisionsByPath;
     for (const BackupSet &backup : *backups) {
         if (backup.state != BackupState::Applied)
             continue;
         for (const SavedFile &file : backup.files) {
-            QList<FileRevision> &revisions = revisionsByPath[file.path];
+            QList<DeployedFileChange> &revisions = revisionsByPath[file.path];
             // If the file was edited by hand between two deployments, treat the edited content as
             // the original and forget the earlier deployments.
             if (!revisions.isEmpty() && revisions.last().file.after != file.before)
@@ -80,9 +82,9 @@ Result<QList<WrittenFile>> writtenFiles(const QString &home)
             revisions.append({&backup, file});
         }
     }
-    QList<WrittenFile> files;
+    QList<DeployedFile> files;
     for (const auto &revisions : std::as_const(revisionsByPath)) {
-        const Result<WrittenFile> file = readWrittenFile(revisions);
+        const Result<DeployedFile> file = readDeployedFile(revisions);
         if (!file)
             return tl::unexpected(file.error());
         files.append(*file);

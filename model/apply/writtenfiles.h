@@ -9,14 +9,14 @@
 namespace das {
 
 /// The original, deployed and current content of a file in an installation folder.
-struct WrittenFile {
+struct DeployedFile {
     /// The path relative to the installation folder.
     QString path;
     /// The original content, from before the file was deployed. If a user edited the file between
     /// two deployments, the edited content counts as the original. Empty if the file did not exist.
-    QByteArray stock;
+    QByteArray originalContent;
     /// The Unix permission bits of the original file.
-    int originalPermissions = 0644;
+    int originalMode = 0644;
     /// The content from the newest applied deployment. Empty if that deployment removed the file.
     QByteArray written;
     /// The current content. Empty if the file does not exist.
@@ -28,6 +28,6 @@ struct WrittenFile {
 
 /// Returns the files in `home` that das-setup or apply.sh deployed and that have not been restored,
 /// sorted by path. Fails if a backup or file cannot be read.
-Result<QList<WrittenFile>> writtenFiles(const QString &home);
+Result<QList<DeployedFile>> readDeployedFiles(const QString &home);
 
 } // namespace das

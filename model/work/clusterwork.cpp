@@ -123,9 +123,10 @@ QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
 bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &profile)
 {
     return std::ranges::all_of(starts, [&profile](const NodeStart &start) {
-        const bool isOwn = start.path == start.node.snapshot ||
-                           (start.path == start.node.home &&
-                            writtenFiles(start.path).value_or(QList<WrittenFile>()).isEmpty());
+        const bool isOwn =
+            start.path == start.node.snapshot ||
+            (start.path == start.node.home &&
+             readDeployedFiles(start.path).value_or(QList<DeployedFile>()).isEmpty());
         return isOwn && hasEditedSettings(start.path, profile);
     });
 }

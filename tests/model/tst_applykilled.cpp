@@ -138,7 +138,7 @@ private slots:
                         [this] { std::ignore = applyToHomes(changes(), {}); });
              point += kStep) {
             const Result<RestoreOutcome> restored =
-                restoreHomes(pathsOf(changes()), EditedFiles::Refuse);
+                restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse);
             QVERIFY_OK(restored);
             QVERIFY(restored->edited.isEmpty());
             QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
@@ -154,14 +154,14 @@ private slots:
         for (; isKilled(InjectedFault::Kill, point,
                         [this] { std::ignore = applyToHomes(changes(), {}); });
              point += kStep) {
-            QVERIFY_OK(recoverHomes(pathsOf(changes())));
+            QVERIFY_OK(recoverInterruptedDeployments(pathsOf(changes())));
             if (!isNew()) {
                 QVERIFY2(isOld(),
                          qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
                 QVERIFY_OK(applyToHomes(changes(), {}));
             }
             QVERIFY2(isNew(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
-            QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
+            QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
             QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
             forgetBackups();
         }
@@ -172,10 +172,10 @@ private slots:
     {
         QVERIFY_OK(applyToHomes(changes(), {}));
         const auto restore = [this] {
-            std::ignore = restoreHomes(pathsOf(changes()), EditedFiles::Refuse);
+            std::ignore = restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse);
         };
         for (int point = 1; isKilled(InjectedFault::Kill, point, restore); point += kStep) {
-            QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
+            QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
             QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
             forgetBackups();
             QVERIFY_OK(applyToHomes(changes(), {}));
@@ -188,7 +188,7 @@ private slots:
         test::injectFaultAtCall(InjectedFault::None, 0);
         QVERIFY_OK(applyToHomes(changes(), {}));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
-        QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
+        QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
     }
 
@@ -212,7 +212,7 @@ private slots:
             if (applied) {
                 // Nothing that a file system calls a success may be half done.
                 QVERIFY2(isNew(), qPrintable(QString::number(point) + m_difference));
-                QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
+                QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
             } else {
                 ++failures;
                 QVERIFY(!applied.error().message.isEmpty());

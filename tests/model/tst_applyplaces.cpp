@@ -99,7 +99,7 @@ private slots:
             QVERIFY(file.open(QIODevice::ReadOnly));
             QCOMPARE(file.readAll(), qUncompress(home.files.first().compressed));
         }
-        QVERIFY_OK(restoreHomes({homes[0].home, homes[1].home}, EditedFiles::Refuse));
+        QVERIFY_OK(restoreHomes({homes[0].home, homes[1].home}, EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
     }
 
@@ -114,7 +114,7 @@ private slots:
         write(path(u"other/conf/carbon.xml"_s), stock());
         const test::FolderSnapshot before = snapshot();
         QVERIFY_OK(applyToHomes(changes(u"other"_s), {}));
-        QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFiles::Refuse));
+        QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
         ::umount(inside.constData());
     }

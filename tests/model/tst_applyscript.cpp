@@ -347,7 +347,7 @@ private slots:
         QVERIFY(QFile::remove(link));
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(recordLinkAsRemoved(m->home, link));
-        QVERIFY_OK(restoreHomes({m->home}, EditedFiles::Refuse));
+        QVERIFY_OK(restoreHomes({m->home}, EditedFilePolicy::Refuse));
         QVERIFY(QFileInfo(link).isSymLink());
     }
 
@@ -442,7 +442,7 @@ private slots:
         addAnalyzer(place + u"/analyzer2/das"_s);
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(QFileInfo(place + u"/analyzer2/das"_s).isSymLink());
-        QVERIFY_OK(restoreHomes({m->home}, EditedFiles::Refuse));
+        QVERIFY_OK(restoreHomes({m->home}, EditedFilePolicy::Refuse));
         QCOMPARE(snapshot(place), QStringList());
     }
 

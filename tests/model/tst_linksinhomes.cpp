@@ -66,7 +66,7 @@ private slots:
         const Result<QList<AppliedHome>> applied =
             applyToHomes({{m->node.id, m->home, m->changes.files}}, "{}");
         QVERIFY2(isUntouched(), qPrintable(applied ? QString() : applied.error().text()));
-        const Result<RestoreOutcome> restored = restoreHomes({m->home}, EditedFiles::Replace);
+        const Result<RestoreOutcome> restored = restoreHomes({m->home}, EditedFilePolicy::Replace);
         QVERIFY2(isUntouched(), qPrintable(restored ? QString() : restored.error().text()));
         QCOMPARE(::geteuid(), 0U);
         QVERIFY(readFile(m->folder.filePath(u"outside/folder/file"_s))); // this is root again

@@ -41,10 +41,10 @@ private slots:
         const test::FolderSnapshot one = tree();
         write("two\n", false);
 
-        QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
+        QVERIFY_OK(undoDeployment(lastSets(), EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(tree(), one), QString());
         QCOMPARE(filesToRestore(lastSets().first()).value().size(), 2);
-        QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
+        QVERIFY_OK(undoDeployment(lastSets(), EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(tree(), stock), QString()); // with modes, owners and times
         QVERIFY(lastSets().isEmpty());
     }
@@ -53,7 +53,7 @@ private slots:
     {
         write("one\n", false);
         write("two\n", false);
-        QVERIFY_OK(restoreHomes({homes().last()}, EditedFiles::Refuse));
+        QVERIFY_OK(restoreHomes({homes().last()}, EditedFilePolicy::Refuse));
         QCOMPARE(lastSets().size(), 1);
         QCOMPARE(lastSets().first().home, homes().first());
     }
@@ -68,11 +68,11 @@ private slots:
         };
         QVERIFY(isEdited(homes().first()));
         QVERIFY(!isEdited(homes().last()));
-        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"was edited"_s);
-        QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Replace));
+        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFilePolicy::Refuse), u"was edited"_s);
+        QVERIFY_OK(undoDeployment(lastSets(), EditedFilePolicy::Replace));
         QCOMPARE(readFile(edited).value(), "stock\n");
         const BackupSet set = listBackups(homes().first()).value().last();
-        QCOMPARE(readFile(set.newContentPath(set.files.first())).value(), "by hand\n");
+        QCOMPARE(readFile(set.contentAfterDeploymentPath(set.files.first())).value(), "by hand\n");
     }
 
     void undo_refuses_if_another_deployment_followed()
@@ -81,7 +81,7 @@ private slots:
         const QList<BackupSet> shown = lastSets();
         write("two\n", false);
         const test::FolderSnapshot two = tree();
-        QVERIFY_ERROR(undoDeployment(shown, EditedFiles::Replace), u"in the meantime"_s);
+        QVERIFY_ERROR(undoDeployment(shown, EditedFilePolicy::Replace), u"in the meantime"_s);
         QCOMPARE(test::firstDifference(tree(), two), QString());
     }
 
@@ -90,8 +90,8 @@ private slots:
         write("one\n", false);
         const test::FolderSnapshot one = tree();
         const BackupSet set = listBackups(homes().last()).value().first();
-        put(set.oldContentPath(set.files.first()), "damaged\n");
-        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
+        put(set.contentBeforeDeploymentPath(set.files.first()), "damaged\n");
+        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFilePolicy::Refuse), u"is damaged"_s);
         QCOMPARE(test::firstDifference(tree(), one), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
     }
@@ -103,7 +103,7 @@ private slots:
         write("one\n", false);
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
-        QCOMPARE(::chown(qPrintable(ownerReferenceFile(homes().first())), owner, owner), 0);
+        QCOMPARE(::chown(qPrintable(fileToCopyOwnerFrom(homes().first())), owner, owner), 0);
         // Capabilities belong to a thread, so the other tests keep theirs.
         const auto restoreWithoutSetuid = [this]() -> Result<RestoreOutcome> {
             __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
@@ -111,7 +111,7 @@ private slots:
             ::syscall(SYS_capget, &header, capabilities.data());
             capabilities[0].effective &= ~CAP_TO_MASK(CAP_SETUID);
             ::syscall(SYS_capset, &header, capabilities.data());
-            return restoreHomes({homes().first()}, EditedFiles::Refuse);
+            return restoreHomes({homes().first()}, EditedFilePolicy::Refuse);
         };
         QVERIFY_ERROR(std::async(std::launch::async, restoreWithoutSetuid).get(),
                       u"cannot switch to the owner"_s);

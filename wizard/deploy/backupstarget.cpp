@@ -175,11 +175,11 @@ void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 void BackupsTarget::start()
 {
     QStringList homes;
-    EditedFiles edited = EditedFiles::Refuse; // unless the table has warned about them
+    EditedFilePolicy edited = EditedFilePolicy::Refuse; // unless the table has warned about them
     for (const BackupHome &home : chosenHomes()) {
         homes.append(home.home);
         if (!home.editedAt.isEmpty())
-            edited = EditedFiles::Replace;
+            edited = EditedFilePolicy::Replace;
     }
     QList<BackupSet> sets = m_found.sets;
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });

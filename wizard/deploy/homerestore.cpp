@@ -29,7 +29,7 @@ void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
 {
     m_homes = homes;
     m_dialogs = &dialogs;
-    run(EditedFiles::Refuse);
+    run(EditedFilePolicy::Refuse);
 }
 
 void HomeRestore::offerLeftBehind(Dialogs &dialogs)
@@ -48,7 +48,7 @@ void HomeRestore::offerLeftBehind(Dialogs &dialogs)
         });
 }
 
-void HomeRestore::run(EditedFiles edited)
+void HomeRestore::run(EditedFilePolicy edited)
 {
     m_watcher.setFuture(QtConcurrent::run(restoreHomes, m_homes, edited));
 }
@@ -80,7 +80,7 @@ void HomeRestore::askAboutEdited(const QList<EditedFile> &files)
             u"\n\n"_s + firstOf(names),
         tr("&Restore anyway"), tr("Cancel"), [this](bool yes) {
             if (yes)
-                run(EditedFiles::Replace);
+                run(EditedFilePolicy::Replace);
             else
                 emit finished({});
         });

@@ -28,7 +28,7 @@ signals:
     void finished(const QStringList &homes);
 
 private:
-    void run(EditedFiles edited);
+    void run(EditedFilePolicy edited);
     void show(const Result<RestoreOutcome> &outcome);
     void askAboutEdited(const QList<EditedFile> &files);
 
