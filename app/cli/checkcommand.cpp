@@ -18,7 +18,7 @@ void runCheck(CommandContext &context)
     for (const NodePlan &node : work->plan.nodes)
         jarSearchPaths.installationFolders.append(node.snapshotOrHomePath());
     for (const QString &jar : jarPathsOf(work->plan))
-        jarSearchPaths.inPlan.insert(jar, jar);
+        jarSearchPaths.localPathByPlanPath.insert(jar, jar);
     const PackSurveys packs{
         surveyPackAt(packPath, work->plan.product),
         surveyInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),

@@ -86,7 +86,7 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
                 copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
             if (!bytes)
-                return failAt(jarVariables[u"item.where"_s], bytes.error());
+                return failAtPlanSetting(jarVariables[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
             if (!jarOnNode)
                 return tl::unexpected(jarOnNode.error());
@@ -140,7 +140,7 @@ Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames 
              !isSameServer(datasource.url, url) ||
              (url != datasource.url &&
               readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword)))
-            return failAt(
+            return failAtPlanSetting(
                 planKeyForPassword(databasePasswordName(databaseKey)),
                 {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
                           "use --secrets FILE")
@@ -170,7 +170,7 @@ Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
         for (const QString &suffix : std::as_const(comparedFieldSuffixes)) {
             if (templateVariables.texts.value(databaseKey + suffix) !=
                 templateVariables.texts.value(previousDatabaseKey + suffix))
-                return failAt(
+                return failAtPlanSetting(
                     u"databases/%1/name"_s.arg(databaseKey),
                     {Text::tr(
                          "%1 and %2 share the datasource %3; give both the same database and user")
@@ -246,7 +246,7 @@ Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
         if (const Result<> validationResult = checkPasswordCharacters(password, name);
             !validationResult)
-            return failAt(planKeyForPassword(name), validationResult.error());
+            return failAtPlanSetting(planKeyForPassword(name), validationResult.error());
     }
     const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::KeepExisting;
     if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&

@@ -23,7 +23,7 @@ bool isUsableInXmlPath(const QString &name)
 void readDatasources(PackFiles &files, Home &home)
 {
     static const QRegularExpression variableReferencePattern(uR"(\A\$\{(env:|sys:)?[\w.-]+\}\z)"_s);
-    for (const QString &file : files.dataSourceFiles()) {
+    for (const QString &file : files.datasourceFiles()) {
         for (const PackElement &element :
              files.xml(file).all(u"/datasources-configuration/datasources/datasource"_s)) {
             const auto datasourceProperty = [&element](QStringView name) {

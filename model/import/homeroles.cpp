@@ -115,8 +115,8 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
             continue;
         QStringList values{home.settingValue(editRule.op.id).text};
         if (isRunning)
-            values =
-                QStringList{QString()} + home.snapshot->options.filter(editRule.op.location + u'=');
+            values = QStringList{QString()} +
+                     home.snapshot->javaOptions.filter(editRule.op.location + u'=');
         if (values.last().endsWith("true"_L1))
             roles &= ~(*roleNamed(editRule.op.id.section(u'.', 1)) | Role::Dashboard);
     }

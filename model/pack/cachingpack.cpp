@@ -6,7 +6,7 @@ namespace das {
 
 bool CachingPack::setPack(const PackSource &pack)
 {
-    const bool isCacheValid = m_underlyingPack != nullptr && matchesCache(pack);
+    const bool isCacheValid = m_underlyingPack != nullptr && containsSameCachedFiles(pack);
     m_underlyingPack = &pack;
     if (!isCacheValid) {
         m_fileCacheByPath.clear();
@@ -15,7 +15,7 @@ bool CachingPack::setPack(const PackSource &pack)
     return isCacheValid;
 }
 
-bool CachingPack::matchesCache(const PackSource &pack) const
+bool CachingPack::containsSameCachedFiles(const PackSource &pack) const
 {
     return std::all_of(m_fileCacheByPath.constKeyValueBegin(), m_fileCacheByPath.constKeyValueEnd(),
                        [&pack](const auto &cached) {

@@ -27,8 +27,8 @@ Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
 
 Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &isCancelled)
 {
-    const QString mavenPath = QStandardPaths::findExecutable(u"mvn"_s);
-    if (mavenPath.isEmpty())
+    const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
+    if (mavenExecutable.isEmpty())
         return fail(Text::tr("Maven is not installed on this computer"), jar.name);
     // Maven runs in an empty folder so that it finds no pom.xml.
     const QTemporaryDir downloadFolder;
@@ -37,7 +37,7 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
     QProcess maven;
     maven.setWorkingDirectory(downloadFolder.path());
     maven.setProcessChannelMode(QProcess::MergedChannels);
-    maven.start(mavenPath,
+    maven.start(mavenExecutable,
                 {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.mavenCoordinates,
                  u"-DoutputDirectory="_s + downloadFolder.path()});
     waitForExitOrCancel(maven, isCancelled);
@@ -52,15 +52,15 @@ Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &is
 
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
-    QList<PackSurvey> inspectedPacks = packs.homes.values();
-    const auto hasOtherFileSource = [&packs](const NodePlan &node) {
+    QList<PackSurvey> packSurveys = packs.homes.values();
+    const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.snapshotOrHomePath()) || !node.templateNodeId.isEmpty();
     };
     if (packs.source &&
-        (inspectedPacks.isEmpty() || !std::ranges::all_of(plan.nodes, hasOtherFileSource)))
-        inspectedPacks.append(*packs.source);
-    const auto isMissingFromAnyPack = [&inspectedPacks](const auto &lacksJar) {
-        return inspectedPacks.isEmpty() || std::ranges::any_of(inspectedPacks, lacksJar);
+        (packSurveys.isEmpty() || !std::ranges::all_of(plan.nodes, startsFromExistingInstallation)))
+        packSurveys.append(*packs.source);
+    const auto isMissingFromAnyPack = [&packSurveys](const auto &lacksJar) {
+        return packSurveys.isEmpty() || std::ranges::any_of(packSurveys, lacksJar);
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
@@ -71,10 +71,10 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
     }
     if (plan.deploymentSync.kind != SyncKind::Svn)
         return jars;
-    const QStringList &clientJars = plan.deploymentSync.clientJars;
-    for (const JarSource &jar : missingSvnJars(clientJars)) {
+    const QStringList &svnClientJars = plan.deploymentSync.clientJars;
+    for (const JarSource &jar : missingSvnJars(svnClientJars)) {
         if (isMissingFromAnyPack([&](const PackSurvey &pack) {
-                return jarFileNames(missingSvnJars(clientJars + pack.installedJarNames))
+                return jarFileNames(missingSvnJars(svnClientJars + pack.installedJarNames))
                     .contains(jar.name);
             }))
             jars.append(jar);

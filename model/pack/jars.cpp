@@ -48,9 +48,9 @@ QString manifestValue(const QByteArray &manifest, const char *key)
 /// The sort key for jars that were found. The members are compared in order; lower is preferred.
 struct JarSortKey {
     JarKind kind;
-    /// True for MySQL Connector/J versions after 5.1, which are sorted last. Version 5.1 is
+    /// True for MySQL Connector/J 8, later or unknown versions, which sort last. Version 5.1 is
     /// preferred because it runs on Java 7, which the oldest products need.
-    bool isNewConnectorJ = false;
+    bool isConnectorJ8OrLater = false;
     bool lacksOsgiManifest = false; ///< True if the jar is not an OSGi bundle.
 
     auto operator<=>(const JarSortKey &) const = default;
@@ -59,7 +59,7 @@ struct JarSortKey {
 JarSortKey jarSortKey(const JarInfo &jar)
 {
     return {.kind = jar.kind,
-            .isNewConnectorJ = jar.kind == JarKind::ConnectorJ && !jar.isOldConnectorJ(),
+            .isConnectorJ8OrLater = jar.kind == JarKind::ConnectorJ && !jar.isConnectorJBefore8(),
             .lacksOsgiManifest = !jar.isOsgiBundle};
 }
 
@@ -112,18 +112,18 @@ QList<JarSource> missingSvnJars(const QStringList &jars)
         static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
         return path.section(u'/', -1).remove(version);
     };
-    QList<JarSource> missingLibraries;
+    QList<JarSource> missingClientJars;
     if (std::ranges::none_of(jars, isSvnKitBundle))
-        missingLibraries = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
-    missingLibraries.removeIf([&](const JarSource &svnKitJar) {
+        missingClientJars = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
+    missingClientJars.removeIf([&](const JarSource &svnKitJar) {
         return std::ranges::find(jars, jarNameWithoutVersion(svnKitJar.name),
                                  jarNameWithoutVersion) != jars.end();
     });
     if (std::ranges::none_of(jars, [](const QString &jar) {
             return identifyJarByFileName(jar).kind == JarKind::Trilead;
         }))
-        missingLibraries.append(kTrilead);
-    return missingLibraries;
+        missingClientJars.append(kTrilead);
+    return missingClientJars;
 }
 
 QStringList jarFileNames(const QList<JarSource> &jars)
@@ -193,8 +193,9 @@ QStringList jarPathsOf(const ClusterPlan &plan)
 JarInventory scanForJars(const JarSearchPaths &searchPaths)
 {
     JarInventory inventory;
-    for (auto jar = searchPaths.inPlan.cbegin(); jar != searchPaths.inPlan.cend(); ++jar)
-        inventory.inPlan.insert(jar.key(), identifyJar(*jar));
+    for (auto jar = searchPaths.localPathByPlanPath.cbegin();
+         jar != searchPaths.localPathByPlanPath.cend(); ++jar)
+        inventory.jarByPlanPath.insert(jar.key(), identifyJar(*jar));
     for (const QString &path : findLocalJars(searchPaths)) {
         const JarInfo jar = identifyJar(path);
         if (jar.wasManifestRead)

@@ -77,12 +77,12 @@ struct JarInfo {
 
     QString name() const; ///< Returns the file name without its folder.
     /// Returns whether the jar is MySQL Connector/J 8 or later, which has a different driver class.
-    bool isNewConnectorJ() const
+    bool isConnectorJ8OrLater() const
     {
         return kind == JarKind::ConnectorJ && version.majorVersion() >= 8;
     }
     /// Returns whether the jar is a MySQL Connector/J version before 8, such as 5.1.
-    bool isOldConnectorJ() const
+    bool isConnectorJBefore8() const
     {
         return kind == JarKind::ConnectorJ && !version.isNull() && version.majorVersion() < 8;
     }
@@ -99,7 +99,7 @@ JarInfo identifyJar(const QString &path);
 /// The jars that a plan refers to, and other usable jars on this computer.
 struct JarInventory {
     /// The jars that the plan refers to, keyed by their path as written in the plan.
-    QHash<QString, JarInfo> inPlan;
+    QHash<QString, JarInfo> jarByPlanPath;
     /// The JDBC drivers and SVN client libraries found on this computer, grouped by kind with the
     /// preferred jar first: Connector/J 5.1 before later versions, and otherwise the newest.
     QList<JarInfo> discoveredJars;
@@ -115,7 +115,7 @@ QStringList jarPathsOf(const ClusterPlan &plan);
 struct JarSearchPaths {
     /// Maps each jar path as written in the plan, which may be relative to the plan file, to the
     /// path under which this computer can open the jar.
-    QMap<QString, QString> inPlan;
+    QMap<QString, QString> localPathByPlanPath;
     /// The path of the product pack. The folder that contains it is searched for jars.
     QString productPackPath;
     /// The installation folders whose library folders are searched.

@@ -69,13 +69,13 @@ QDateTime parseDerTime(const DerValue &value)
     return time;
 }
 
-std::optional<ServerCertificate> readCertificate(QByteArrayView der)
+std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
 {
-    constexpr quint8 kVersionTag = 0xA0;
+    constexpr quint8 kX509VersionFieldTag = 0xA0;
     BinaryReader file(der);
     BinaryReader certificate(readDerValue(file).content);
     BinaryReader certificateFields(readDerValue(certificate).content);
-    if (readDerValue(certificateFields).tag == kVersionTag)
+    if (readDerValue(certificateFields).tag == kX509VersionFieldTag)
         readDerValue(certificateFields); // Skip the serial number.
     readDerValue(certificateFields);     // Skip the signature algorithm.
     readDerValue(certificateFields);     // Skip the issuer.
@@ -93,7 +93,7 @@ std::optional<ServerCertificate> readCertificate(QByteArrayView der)
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, const QString &alias)
 {
     constexpr quint32 kJksMagicNumber = 0xFEEDFEED;
-    constexpr quint32 kPrivateKeyTag = 1;
+    constexpr quint32 kJksPrivateKeyEntryType = 1;
     BinaryReader reader(keystore);
     if (reader.readNumber<quint32>() != kJksMagicNumber)
         return std::nullopt;
@@ -101,7 +101,7 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
     const auto readString = [&reader] { return reader.readBytes(reader.readNumber<quint16>()); };
     for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0 && !reader.isAtEnd();
          --entriesLeft) {
-        const bool isPrivateKeyEntry = reader.readNumber<quint32>() == kPrivateKeyTag;
+        const bool isPrivateKeyEntry = reader.readNumber<quint32>() == kJksPrivateKeyEntryType;
         const bool isRequestedKey =
             isPrivateKeyEntry &&
             QString::fromUtf8(readString()).compare(alias, Qt::CaseInsensitive) == 0;
@@ -118,7 +118,7 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
             // Return the first certificate of the chain, because it is the server's own
             // certificate.
             if (isRequestedKey)
-                return readCertificate(certificate);
+                return parseDerCertificate(certificate);
         }
     }
     return std::nullopt;

@@ -12,7 +12,7 @@ struct ServerCertificate {
     QDateTime expiryTime;
     /// True for WSO2's default certificate (CN=localhost, O=WSO2), whose private key is included in
     /// every product pack.
-    bool isStock = false;
+    bool isWso2Default = false;
 
     bool operator==(const ServerCertificate &) const = default;
 };

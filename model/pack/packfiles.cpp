@@ -72,9 +72,9 @@ ConfigValue PackElement::value(const QString &path) const
     }
     // If an XML element is repeated, the server normally uses the first one. For Axis2 parameters
     // and Hadoop properties, it uses the last one (facts: files, repeated elements).
-    const bool usesLastOccurrence =
+    const bool usesLastMatchingElement =
         path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
-    const PackElement match{document, usesLastOccurrence ? matches.last() : matches.first()};
+    const PackElement match{document, usesLastMatchingElement ? matches.last() : matches.first()};
     const XmlElement &element = document->index.element(match.id);
     for (const XmlAttribute &attribute : element.attributes) {
         if (attribute.name == xmlPath.attribute)
@@ -115,27 +115,27 @@ PackElement PackFiles::xml(const QString &file)
     return {&document(m_profile.configuration + u'/' + file, DocumentKind::Xml)};
 }
 
-const PackDocument &PackFiles::document(const QString &path, DocumentKind kind, bool isOptional)
+const PackDocument &PackFiles::document(const QString &path, DocumentKind kind, bool isOptionalFile)
 {
     if (const auto cacheEntry = m_documentCacheByPath.find(path);
         cacheEntry != m_documentCacheByPath.end())
         return cacheEntry->second;
     const Result<PackDocument> parsedDocument = readDocument(m_pack, path, kind);
-    if (!parsedDocument && !isOptional && !m_firstReadError)
+    if (!parsedDocument && !isOptionalFile && !m_firstReadError)
         m_firstReadError = parsedDocument.error();
     return m_documentCacheByPath[path] =
                parsedDocument ? *parsedDocument : PackDocument{m_pack.describe(path)};
 }
 
-QStringList PackFiles::dataSourceFiles() const
+QStringList PackFiles::datasourceFiles() const
 {
-    QStringList files;
+    QStringList datasourcePaths;
     for (const QString &name : m_pack.fileNames(m_profile.configuration + u"/datasources"_s)) {
         if (name.endsWith("-datasources.xml"_L1))
-            files.insert(name == "master-datasources.xml"_L1 ? 0 : files.size(),
-                         u"datasources/"_s + name);
+            datasourcePaths.insert(name == "master-datasources.xml"_L1 ? 0 : datasourcePaths.size(),
+                                   u"datasources/"_s + name);
     }
-    return files;
+    return datasourcePaths;
 }
 
 QStringList PackFiles::editedFiles()

@@ -62,10 +62,11 @@ public:
     PackElement xml(const QString &file);
     /// Returns the parsed file at `path`, which is relative to the installation folder. A failure
     /// to read or parse the file is reported by error(), unless `isOptionalFile` is true.
-    const PackDocument &document(const QString &path, DocumentKind kind, bool isOptional = false);
+    const PackDocument &document(const QString &path, DocumentKind kind,
+                                 bool isOptionalFile = false);
     /// Returns the paths of the *-datasources.xml files relative to the configuration folder.
     /// master-datasources.xml comes first (facts: files, datasource files).
-    QStringList dataSourceFiles() const;
+    QStringList datasourceFiles() const;
     /// Returns the paths of the configuration files in which a setting no longer has the value that
     /// WSO2 ships in the product pack.
     QStringList editedFiles();

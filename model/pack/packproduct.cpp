@@ -13,17 +13,17 @@ namespace das {
 
 namespace {
 
-const QString kVersionFile = u"bin/version.txt"_s;
+const QString kVersionFilePath = u"bin/version.txt"_s;
 constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
 /// A WSO2 product whose later versions replaced DAS with WSO2 Stream Processor. DAS Setup does not
 /// support those versions.
-struct StreamProcessorProduct {
+struct ProductThatDroppedDas {
     QLatin1StringView name;
     QVersionNumber firstUnsupportedVersion;
 };
 
-const StreamProcessorProduct kStreamProcessorProducts[] = {
+const ProductThatDroppedDas kProductsThatDroppedDas[] = {
     {kEnterpriseIntegratorName, {6, 4}},
     {"WSO2 API Manager Analytics"_L1, {2, 6}},
     {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
@@ -47,7 +47,7 @@ QVersionNumber parseProductVersion(const QString &versionLine)
 /// (facts: versions, later products).
 QString unsupportedReason(const QString &versionLine)
 {
-    for (const StreamProcessorProduct &product : kStreamProcessorProducts) {
+    for (const ProductThatDroppedDas &product : kProductsThatDroppedDas) {
         if (versionLine.startsWith(product.name) &&
             parseProductVersion(versionLine) >= product.firstUnsupportedVersion)
             return Text::tr(
@@ -57,10 +57,10 @@ QString unsupportedReason(const QString &versionLine)
     if (versionLine.startsWith("WSO2 Stream Processor"_L1))
         return Text::tr("%1, the successor of Data Analytics Server, is not supported")
             .arg(versionLine);
-    const auto matchesProductName = [&versionLine](const ProductProfile &profile) {
+    const auto isNamedInVersionLine = [&versionLine](const ProductProfile &profile) {
         return versionLine.startsWith(profile.versionLine.section(u" v"_s, 0, 0));
     };
-    if (std::ranges::any_of(builtInProfiles(), matchesProductName))
+    if (std::ranges::any_of(builtInProfiles(), isNamedInVersionLine))
         return Text::tr("this version of %1 is not supported").arg(versionLine);
     if (versionLine.startsWith("WSO2 IoT"_L1))
         return Text::tr("%1 contains Data Analytics Server, but is not supported yet")
@@ -79,9 +79,9 @@ bool hasReleaseVersion(const QString &versionLine)
 
 /// Returns the version of the pack's OSGi bundle `symbolicName`, or an empty string if the pack
 /// lacks it. The version is taken from the file name, as in "org.wso2.carbon.core_4.4.2.jar".
-QString bundleVersion(const PackSource &pack, const QString &bundle)
+QString osgiBundleVersion(const PackSource &pack, const QString &symbolicName)
 {
-    const QRegularExpression pattern(u'^' + QRegularExpression::escape(bundle) +
+    const QRegularExpression pattern(u'^' + QRegularExpression::escape(symbolicName) +
                                      u"_(\\d+(?:\\.\\d+)*)[^/]*\\.jar$"_s);
     for (const QString &folder :
          {u"repository/components/plugins"_s, u"wso2/components/plugins"_s}) {
@@ -95,7 +95,7 @@ QString bundleVersion(const PackSource &pack, const QString &bundle)
 /// Returns the version of the Carbon kernel, or an empty string if it is unknown.
 QString kernelVersion(const PackSource &pack)
 {
-    const QString version = bundleVersion(pack, u"org.wso2.carbon.core"_s);
+    const QString version = osgiBundleVersion(pack, u"org.wso2.carbon.core"_s);
     const auto line = pack.read(u"bin/wso2carbon-version.txt"_s);
     if (!version.isEmpty() || !line || !*line)
         return version;
@@ -109,11 +109,11 @@ QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QSt
     const QString carbonKernelVersion = kernelVersion(pack);
     QList<const ProductProfile *> profiles;
     for (const ProductProfile &profile : builtInProfiles()) {
-        const auto carbonXml = pack.read(profile.configuration + u"/carbon.xml"_s);
+        const auto carbonXmlFile = pack.read(profile.configuration + u"/carbon.xml"_s);
         const QString name = profile.versionLine.section(u" v"_s, 0, 0);
-        if (carbonXml && *carbonXml &&
+        if (carbonXmlFile && *carbonXmlFile &&
             (versionLine.startsWith(name) ||
-             (*carbonXml)->bytes.contains("<Name>" + name.toUtf8())) &&
+             (*carbonXmlFile)->bytes.contains("<Name>" + name.toUtf8())) &&
             (carbonKernelVersion.isEmpty() ||
              profile.carbonKernelVersions.contains(carbonKernelVersion)))
             profiles.append(&profile);
@@ -122,10 +122,11 @@ QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QSt
 }
 
 /// Returns the product profile that matches `versionLine`, the text of bin/version.txt, or nullptr.
-/// The profile with the ID `preferredId` is tried first, because loading all profiles is slow.
-const ProductProfile *findProfile(const QString &versionLine, const QString &preferredId)
+/// The profile with the ID `preferredProfileId` is tried first, because loading all profiles is
+/// slow.
+const ProductProfile *findProfile(const QString &versionLine, const QString &preferredProfileId)
 {
-    const ProductProfile *preferredProfile = profileById(preferredId);
+    const ProductProfile *preferredProfile = profileById(preferredProfileId);
     if (preferredProfile != nullptr && preferredProfile->versionLine == versionLine)
         return preferredProfile;
     const auto matchingProfile =
@@ -133,20 +134,22 @@ const ProductProfile *findProfile(const QString &versionLine, const QString &pre
     return matchingProfile == builtInProfiles().end() ? nullptr : &*matchingProfile;
 }
 
-/// Picks one of several matching product profiles. The profile with the ID `preferredId` wins, then
-/// a profile whose ID occurs in `packPath`. Returns nullptr if the choice remains ambiguous.
+/// Picks one of several matching product profiles. The profile with the ID `preferredProfileId`
+/// wins, then a profile whose ID occurs in `packPath`. Returns nullptr if the choice remains
+/// ambiguous.
 const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candidates,
-                                    const QString &preferredId, const QString &packPath)
+                                    const QString &preferredProfileId, const QString &packPath)
 {
-    const auto preferredCandidate = std::ranges::find(candidates, preferredId, &ProductProfile::id);
+    const auto preferredCandidate =
+        std::ranges::find(candidates, preferredProfileId, &ProductProfile::id);
     if (preferredCandidate != candidates.end())
         return *preferredCandidate;
-    const auto candidateNamedInPath =
+    const auto profileNamedInPath =
         std::ranges::find_if(candidates, [&packPath](const ProductProfile *candidate) {
             return packPath.contains(candidate->id);
         });
-    if (candidateNamedInPath != candidates.end())
-        return *candidateNamedInPath;
+    if (profileNamedInPath != candidates.end())
+        return *profileNamedInPath;
     return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
@@ -159,7 +162,8 @@ Result<bool> packContains(const PackSource &pack, const QString &path)
 /// Returns a message for the user if the pack lacks the analytics server, as some Enterprise
 /// Integrator packs do (facts: versions, folders). Returns an empty string if the server is
 /// present. Fails if the pack cannot be read.
-Result<QString> missingAnalyticsServerMessage(const PackSource &pack, const ProductProfile &profile)
+Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
+                                               const ProductProfile &profile)
 {
     const QString carbonXml = profile.configuration + u"/carbon.xml"_s;
     const Result<bool> hasCarbonXml = packContains(pack, carbonXml);
@@ -170,11 +174,11 @@ Result<QString> missingAnalyticsServerMessage(const PackSource &pack, const Prod
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
-    const Result<bool> isAnalyticsSubfolder =
+    const Result<bool> isOnlyAnalyticsSubfolder =
         packContains(pack, u"conf/analytics/analytics-config.xml"_s);
-    if (!isAnalyticsSubfolder)
-        return tl::unexpected(isAnalyticsSubfolder.error());
-    return *isAnalyticsSubfolder
+    if (!isOnlyAnalyticsSubfolder)
+        return tl::unexpected(isOnlyAnalyticsSubfolder.error());
+    return *isOnlyAnalyticsSubfolder
                ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
                      .arg(profile.versionLine, QFileInfo(profile.configuration).path())
                : Text::tr("this pack of %1 contains only the integrator: %2 is missing")
@@ -183,32 +187,32 @@ Result<QString> missingAnalyticsServerMessage(const PackSource &pack, const Prod
 
 } // namespace
 
-Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &preferredId)
+Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &preferredProfileId)
 {
-    const Result<std::optional<PackFile>> file = pack.read(kVersionFile);
+    const Result<std::optional<PackFile>> file = pack.read(kVersionFilePath);
     if (!file)
         return tl::unexpected(file.error());
     if (!*file)
         return fail(Text::tr("is missing: choose the folder that contains bin"),
-                    pack.describe(kVersionFile));
+                    pack.describe(kVersionFilePath));
     // Limit the length of the version line, because error messages quote it.
-    constexpr qsizetype kMaxLineLength = 200;
+    constexpr qsizetype kMaxVersionLineLength = 200;
     const QByteArray versionFileHead =
-        (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxLineLength));
+        (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxVersionLineLength));
     const QByteArray firstLine = versionFileHead.first((versionFileHead + '\n').indexOf('\n'));
     RecognisedPack recognisedPack{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
 
-    const auto markAsUnsupported = [&](const QString &cause) {
-        recognisedPack.unsupportedReason = cause;
+    const auto markAsUnsupported = [&](const QString &reasonForUser) {
+        recognisedPack.unsupportedReason = reasonForUser;
         recognisedPack.errorMessage =
-            Text::tr("%1. Supported are: %2.").arg(cause, supportedProductTitles());
+            Text::tr("%1. Supported are: %2.").arg(reasonForUser, supportedProductTitles());
         return recognisedPack;
     };
     if (!hasReleaseVersion(recognisedPack.versionLine)) {
         const QList<const ProductProfile *> candidates =
             matchingProfiles(pack, recognisedPack.versionLine);
         recognisedPack.profile =
-            chooseProfile(candidates, preferredId, pack.describe(kVersionFile));
+            chooseProfile(candidates, preferredProfileId, pack.describe(kVersionFilePath));
         if (recognisedPack.profile != nullptr)
             return recognisedPack;
         for (const ProductProfile *candidate : candidates)
@@ -217,11 +221,12 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
             return markAsUnsupported(Text::tr("the version of this pack is unknown; it may be %1")
                                          .arg(recognisedPack.candidateProductIds.join(u", "_s)));
     }
-    const ProductProfile *matchingProfile = findProfile(recognisedPack.versionLine, preferredId);
+    const ProductProfile *matchingProfile =
+        findProfile(recognisedPack.versionLine, preferredProfileId);
     if (matchingProfile == nullptr)
         return markAsUnsupported(unsupportedReason(recognisedPack.versionLine));
     const Result<QString> missingServerMessage =
-        missingAnalyticsServerMessage(pack, *matchingProfile);
+        describeMissingAnalyticsServer(pack, *matchingProfile);
     if (!missingServerMessage)
         return tl::unexpected(missingServerMessage.error());
     if (!missingServerMessage->isEmpty())

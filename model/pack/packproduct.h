@@ -26,7 +26,9 @@ struct RecognisedPack {
 /// file cannot be read. An unsupported product is not a failure.
 ///
 /// If the file has no usable release number, the product is identified by the Carbon kernel
-/// version, carbon.xml and the folder name. Among several matches, the profile `preferredId` wins.
-Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &preferredId = {});
+/// version, carbon.xml and the folder name. Among several matches, the profile `preferredProfileId`
+/// wins.
+Result<RecognisedPack> recognisePack(const PackSource &pack,
+                                     const QString &preferredProfileId = {});
 
 } // namespace das

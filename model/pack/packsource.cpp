@@ -82,7 +82,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
 
 /// Reads the sample pack from the Qt resources. Resources have no permissions, so *.sh files are
 /// reported with mode 0755 and all other files with 0644.
-class ResourcePack : public PackSource {
+class EmbeddedSamplePack : public PackSource {
 public:
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
@@ -148,7 +148,7 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
 std::unique_ptr<PackSource> samplePack()
 {
     initSamplePackResource();
-    return std::make_unique<ResourcePack>();
+    return std::make_unique<EmbeddedSamplePack>();
 }
 
 QStringList samplePackFiles()

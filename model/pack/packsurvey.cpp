@@ -52,7 +52,7 @@ QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
 QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
                                                         const ProductProfile &profile)
 {
-    QStringList names = files.dataSourceFiles();
+    QStringList names = files.datasourceFiles();
     // Check WSO2's own files first, so that a duplicate datasource is blamed on the file that a
     // user added, such as a backup copy.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
@@ -78,7 +78,7 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
     return invalidDatasourceFiles;
 }
 
-QStringList findDatabasesWithoutInsertQuery(PackFiles &files)
+QStringList findDatabasesWithoutInsertSql(PackFiles &files)
 {
     QStringList names;
     for (const PackElement &databaseElement :
@@ -104,9 +104,9 @@ std::optional<NodeIdFile> readNodeIdFile(const PackSource &pack, const ProductPr
 /// missing or still the default.
 QString mailSenderAndHost(PackFiles &files)
 {
-    const QString sender = files.value(u"mail.from"_s).text;
-    const bool isDefaultSender = sender.isEmpty() || sender == "abcd@gmail.com"_L1;
-    return isDefaultSender ? QString() : sender + u", "_s + files.value(u"mail.host"_s).text;
+    const QString senderAddress = files.value(u"mail.from"_s).text;
+    const bool isDefaultSender = senderAddress.isEmpty() || senderAddress == "abcd@gmail.com"_L1;
+    return isDefaultSender ? QString() : senderAddress + u", "_s + files.value(u"mail.host"_s).text;
 }
 
 /// Records whether the default passwords are still in use, and reads the server certificate.
@@ -155,13 +155,13 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastXml))
         survey.hazelcastXml = hazelcastXml;
     survey.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
-    survey.databasesWithoutInsertQuery = findDatabasesWithoutInsertQuery(files);
+    survey.databasesWithoutInsertSql = findDatabasesWithoutInsertSql(files);
     survey.mailSenderAndHost = mailSenderAndHost(files);
     survey.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
-    const QString configRegistryInstance = files.value(u"registry.config.instance"_s).text;
+    const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
     survey.registryMountsShareInstance =
-        !configRegistryInstance.isEmpty() &&
-        configRegistryInstance == files.value(u"registry.governance.instance"_s).text;
+        !configRegistryInstanceId.isEmpty() &&
+        configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;
     inspectCredentials(pack, profile, files, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
@@ -196,13 +196,13 @@ std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &produ
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack) {
         survey.problem = pack.error().text();
-    } else if (const Result<RecognisedPack> recognised = recognisePack(**pack, product);
-               !recognised) {
-        survey.problem = recognised.error().text();
-    } else if (recognised->profile == nullptr) {
-        survey.problem = recognised->errorMessage;
+    } else if (const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
+               !recognisedPack) {
+        survey.problem = recognisedPack.error().text();
+    } else if (recognisedPack->profile == nullptr) {
+        survey.problem = recognisedPack->errorMessage;
     } else {
-        survey = surveyPack(**pack, *recognised->profile);
+        survey = surveyPack(**pack, *recognisedPack->profile);
     }
     survey.path = path;
     return survey;

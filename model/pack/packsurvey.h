@@ -64,7 +64,7 @@ struct PackSurvey {
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
     /// The databases for which rdbms-config.xml defines no SQL statement to store a record, that
     /// is, neither an insert nor a merge query.
-    QStringList databasesWithoutInsertQuery;
+    QStringList databasesWithoutInsertSql;
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
     QString mailSenderAndHost;

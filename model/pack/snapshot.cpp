@@ -55,7 +55,7 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
         else if (key == "running"_L1)
             snapshot.isRunning = true;
         else if (key == "option"_L1)
-            snapshot.options.append(value);
+            snapshot.javaOptions.append(value);
         else if (key == "certificates"_L1 && isSafeRelativePath(value.section(u' ', 1)))
             snapshot.files.insert(value.section(u' ', 1),
                                   QByteArray::fromHex(value.section(u' ', 0, 0).toLatin1()));

@@ -20,7 +20,7 @@ struct Snapshot final : PackSource {
     bool hasSecrets = false;
     bool isRunning = false;
     /// The Java options of the running server, such as "-DdisableIndexing=true".
-    QStringList options;
+    QStringList javaOptions;
     /// The file contents, keyed by path relative to the installation folder. Keystores contain no
     /// private keys unless `hasSecrets` is true.
     QMap<QString, QByteArray> files;

@@ -60,18 +60,18 @@ Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, c
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
         sortedNames.append(sortKey(*entry));
     sortedNames.sort();
-    const auto conflictingName =
+    const auto fileAndFolderName =
         std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &nextName) {
             return nextName.startsWith(name + QChar(1));
         });
-    if (conflictingName == sortedNames.end())
+    if (fileAndFolderName == sortedNames.end())
         return {};
     return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
-                    .arg(QString(*conflictingName).replace(QChar(1), u'/')),
+                    .arg(QString(*fileAndFolderName).replace(QChar(1), u'/')),
                 path);
 }
 
-Result<QHash<QString, zip_uint64_t>> readEntries(zip_t *archive, const QString &path)
+Result<QHash<QString, zip_uint64_t>> readEntryIndexesByName(zip_t *archive, const QString &path)
 {
     QHash<QString, zip_uint64_t> entries;
     const zip_int64_t count = zip_get_num_entries(archive, 0);
@@ -91,8 +91,9 @@ Result<QHash<QString, zip_uint64_t>> readEntries(zip_t *archive, const QString &
         if (!isFolder)
             entries.insert(name, index);
     }
-    if (const Result<> conflictCheck = checkFileFolderConflicts(entries, path); !conflictCheck)
-        return tl::unexpected(conflictCheck.error());
+    if (const Result<> noConflictsResult = checkFileFolderConflicts(entries, path);
+        !noConflictsResult)
+        return tl::unexpected(noConflictsResult.error());
     return entries;
 }
 
@@ -121,9 +122,9 @@ Result<ZipArchive> openZip(const QString &path)
 
 Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
 {
-    if (const Result<> sizeCheck = checkCompressedSizes(archive, path); !sizeCheck)
-        return tl::unexpected(sizeCheck.error());
-    const Result<QHash<QString, zip_uint64_t>> entries = readEntries(archive, path);
+    if (const Result<> sizesValidResult = checkCompressedSizes(archive, path); !sizesValidResult)
+        return tl::unexpected(sizesValidResult.error());
+    const Result<QHash<QString, zip_uint64_t>> entries = readEntryIndexesByName(archive, path);
     if (!entries)
         return tl::unexpected(entries.error());
     const std::optional<QString> root = findPackRoot(*entries);

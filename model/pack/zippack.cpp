@@ -18,12 +18,12 @@ namespace {
 unsigned unixMode(zip_t *archive, zip_uint64_t index)
 {
     zip_uint8_t creatorOperatingSystem = ZIP_OPSYS_DOS;
-    zip_uint32_t attributes = 0;
-    if (zip_file_get_external_attributes(archive, index, 0, &creatorOperatingSystem, &attributes) !=
-            0 ||
+    zip_uint32_t externalFileAttributes = 0;
+    if (zip_file_get_external_attributes(archive, index, 0, &creatorOperatingSystem,
+                                         &externalFileAttributes) != 0 ||
         creatorOperatingSystem != ZIP_OPSYS_UNIX)
         return 0;
-    return attributes >> 16U;
+    return externalFileAttributes >> 16U;
 }
 
 class ZipPack : public PackSource {
@@ -31,7 +31,7 @@ public:
     ZipPack(ZipArchive archive, QString file, ZipIndex index)
         : m_archive(std::move(archive)),
           m_zipFilePath(std::move(file)),
-          m_index(std::move(index))
+          m_entryIndex(std::move(index))
     {
     }
 
@@ -39,7 +39,7 @@ public:
     QStringList fileNames(const QString &folder) const override;
     QString describe(const QString &path) const override
     {
-        return m_zipFilePath + u'/' + m_index.root + path;
+        return m_zipFilePath + u'/' + m_entryIndex.root + path;
     }
 
 private:
@@ -48,13 +48,13 @@ private:
 
     ZipArchive m_archive;
     QString m_zipFilePath;
-    ZipIndex m_index;
+    ZipIndex m_entryIndex;
 };
 
 Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
 {
-    const auto found = m_index.entries.constFind(path);
-    if (found == m_index.entries.constEnd())
+    const auto found = m_entryIndex.entries.constFind(path);
+    if (found == m_entryIndex.entries.constEnd())
         return std::optional<PackFile>();
     return readEntry(path, *found).map([](PackFile file) {
         return std::optional(std::move(file));
@@ -98,21 +98,23 @@ Result<QByteArray> ZipPack::decompressEntry(const QString &path, const zip_stat_
             describe(path));
     QByteArray bytes(static_cast<qsizetype>(status.size), Qt::Uninitialized);
     qsizetype totalBytesRead = 0;
-    zip_int64_t bytesRead = 1;
-    while (bytesRead > 0 && totalBytesRead < bytes.size()) {
-        bytesRead = zip_fread(file.get(), bytes.data() + totalBytesRead,
-                              static_cast<zip_uint64_t>(bytes.size() - totalBytesRead));
-        totalBytesRead += bytesRead > 0 ? static_cast<qsizetype>(bytesRead) : 0;
+    zip_int64_t lastReadSize = 1;
+    while (lastReadSize > 0 && totalBytesRead < bytes.size()) {
+        lastReadSize = zip_fread(file.get(), bytes.data() + totalBytesRead,
+                                 static_cast<zip_uint64_t>(bytes.size() - totalBytesRead));
+        totalBytesRead += lastReadSize > 0 ? static_cast<qsizetype>(lastReadSize) : 0;
     }
-    std::array<char, 1> trailingByte{};
+    std::array<char, 1> byteAfterDeclaredSize{};
     // Read once more, because libzip verifies the checksum only at the end of the entry.
-    const zip_int64_t trailingByteCount =
-        bytesRead < 0 ? bytesRead : zip_fread(file.get(), trailingByte.data(), trailingByte.size());
-    if (trailingByteCount < 0)
+    const zip_int64_t extraByteCount =
+        lastReadSize < 0
+            ? lastReadSize
+            : zip_fread(file.get(), byteAfterDeclaredSize.data(), byteAfterDeclaredSize.size());
+    if (extraByteCount < 0)
         return fail(Text::tr("cannot be read: %1; download the pack again")
                         .arg(zipErrorText(zip_file_get_error(file.get()))),
                     describe(path));
-    if (trailingByteCount > 0 || totalBytesRead != bytes.size())
+    if (extraByteCount > 0 || totalBytesRead != bytes.size())
         return fail(Text::tr("is damaged; download the pack again"), describe(path));
     return bytes;
 }
@@ -121,7 +123,8 @@ QStringList ZipPack::fileNames(const QString &folder) const
 {
     const QString prefix = folder.isEmpty() ? folder : folder + u'/';
     QStringList names;
-    for (auto entry = m_index.entries.keyBegin(); entry != m_index.entries.keyEnd(); ++entry) {
+    for (auto entry = m_entryIndex.entries.keyBegin(); entry != m_entryIndex.entries.keyEnd();
+         ++entry) {
         if (entry->startsWith(prefix) && entry->indexOf(u'/', prefix.size()) < 0)
             names.append(entry->mid(prefix.size()));
     }

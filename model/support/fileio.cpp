@@ -17,7 +17,7 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kBytesPerMegabyte = 1024LL * 1024;
+constexpr qint64 kBytesPerMebibyte = 1024LL * 1024;
 /// The number of bytes per read. It is small because every read allocates a buffer of this size.
 constexpr qint64 kReadChunkBytes = 16LL * 1024;
 
@@ -52,8 +52,8 @@ Result<> appendToSpecialFile(const QString &path, const QByteArray &bytes)
     if (file == nullptr)
         return writeError(path);
     const auto size = static_cast<size_t>(bytes.size());
-    const bool isWritten = std::fwrite(bytes.constData(), 1, size, file) == size;
-    if (std::fclose(file) != 0 || !isWritten)
+    const bool wroteAllBytes = std::fwrite(bytes.constData(), 1, size, file) == size;
+    if (std::fclose(file) != 0 || !wroteAllBytes)
         return writeError(path);
     return {};
 }
@@ -72,7 +72,7 @@ Result<QByteArray> readFile(const QString &path)
         bytes += chunk;
         if (bytes.size() > kMaxFileSizeBytes)
             return fail(Text::tr("is too long; the limit is %1 MB")
-                            .arg(kMaxFileSizeBytes / kBytesPerMegabyte),
+                            .arg(kMaxFileSizeBytes / kBytesPerMebibyte),
                         path);
     }
     if (file.error() != QFileDevice::NoError)

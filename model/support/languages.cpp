@@ -23,9 +23,9 @@ thread_local int t_englishOnlyScopeCount = 0;
 /// Translates the application's own texts, unless an EnglishTextScope object exists in this thread.
 class Translator : public QTranslator {
 public:
-    explicit Translator(BidiIsolation isolation, QObject *parent)
+    explicit Translator(BidiIsolation argumentIsolation, QObject *parent)
         : QTranslator(parent),
-          m_isolation(isolation)
+          m_argumentIsolation(argumentIsolation)
     {
     }
 
@@ -37,24 +37,24 @@ public:
         QString text = QTranslator::translate(context, source, disambiguation, count);
         // Wrap %1 to %9 in Unicode bidirectional isolates (U+2068, U+2069), so that an argument
         // such as a path keeps its direction within right-to-left text.
-        static const QRegularExpression placeholder(u"(%[1-9])"_s);
-        if (m_isolation == BidiIsolation::On)
-            text.replace(placeholder, u"\u2068\\1\u2069"_s);
+        static const QRegularExpression placeholderPattern(u"(%[1-9])"_s);
+        if (m_argumentIsolation == BidiIsolation::On)
+            text.replace(placeholderPattern, u"\u2068\\1\u2069"_s);
         return text;
     }
 
 private:
-    BidiIsolation m_isolation;
+    BidiIsolation m_argumentIsolation;
 };
 
 /// Removes the installed translator named `name`, and installs `translator` in its place if it has
 /// loaded its translation file.
-void replaceTranslator(const QString &name, QTranslator *translator, bool isLoaded)
+void replaceTranslator(const QString &name, QTranslator *translator, bool hasLoadedTranslationFile)
 {
     // Deleting the previous translator also uninstalls it.
     delete QCoreApplication::instance()->findChild<QTranslator *>(name);
     translator->setObjectName(name);
-    if (isLoaded)
+    if (hasLoadedTranslationFile)
         QCoreApplication::installTranslator(translator);
 }
 
@@ -97,7 +97,7 @@ QString bestSupportedLanguage(const QStringList &preferredLocales)
     return u"en"_s;
 }
 
-void useLanguage(const QString &code, BidiIsolation isolation)
+void useLanguage(const QString &code, BidiIsolation argumentIsolation)
 {
     initTranslations();
     const QLocale locale(code);
@@ -116,7 +116,7 @@ void useLanguage(const QString &code, BidiIsolation isolation)
                       englishPluralTranslator->load(u":/das/das-setup_en.qm"_s));
     const bool isRightToLeft = locale.textDirection() == Qt::RightToLeft;
     auto *applicationTranslator =
-        new Translator(isRightToLeft ? isolation : BidiIsolation::Off, application);
+        new Translator(isRightToLeft ? argumentIsolation : BidiIsolation::Off, application);
     replaceTranslator(u"ourTexts"_s, applicationTranslator,
                       applicationTranslator->load(u":/das/das-setup_"_s + code + u".qm"_s));
 }

@@ -27,7 +27,7 @@ enum class BidiIsolation { Off, On };
 ///
 /// In a right-to-left language, BidiIsolation::On surrounds each argument with invisible Unicode
 /// characters, so that addresses and paths keep their left-to-right order within a sentence.
-void useLanguage(const QString &code, BidiIsolation isolation = BidiIsolation::Off);
+void useLanguage(const QString &code, BidiIsolation argumentIsolation = BidiIsolation::Off);
 
 /// Disables translation in the current thread for the lifetime of the object. Generated files use
 /// it so that their content does not depend on the user's language.

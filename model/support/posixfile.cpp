@@ -66,7 +66,7 @@ QString writeErrorPrefix()
 /// skipped if `mode` grants nothing to group and others, because the file must stay private.
 void copyExtendedAttributes(int from, int to, mode_t mode)
 {
-    constexpr QByteArrayView kAclPrefix = "system.posix_acl_";
+    constexpr QByteArrayView kAclAttributeNamePrefix = "system.posix_acl_";
     const ssize_t size = ::flistxattr(from, nullptr, 0);
     if (size <= 0)
         return;
@@ -76,7 +76,7 @@ void copyExtendedAttributes(int from, int to, mode_t mode)
     for (const QByteArray &name : names.split('\0')) {
         const ssize_t length =
             name.isEmpty() ? -1 : ::fgetxattr(from, name.constData(), nullptr, 0);
-        const bool isAcl = name.startsWith(kAclPrefix);
+        const bool isAcl = name.startsWith(kAclAttributeNamePrefix);
         if (length < 0 || (isAcl && (mode & (S_IRWXG | S_IRWXO)) == 0))
             continue;
         QByteArray value(length, Qt::Uninitialized);
@@ -85,16 +85,16 @@ void copyExtendedAttributes(int from, int to, mode_t mode)
     }
 }
 
-/// Gives `file` the owner and group in `referenceStatus`. As with `cp -p`, lacking the permission
-/// to change the owner is not an error.
-Result<> setOwner(int file, const QString &path, const struct stat &referenceStatus)
+/// Gives the open file the owner and group in `referenceStatus`. As with `cp -p`, lacking
+/// permission to change the owner is not an error.
+Result<> setOwner(int descriptor, const QString &path, const struct stat &referenceStatus)
 {
     struct stat fileStatus {};
-    if (::fstat(file, &fileStatus) != 0)
+    if (::fstat(descriptor, &fileStatus) != 0)
         return systemCallError(writeErrorPrefix(), path, errno);
     if ((fileStatus.st_uid == referenceStatus.st_uid &&
          fileStatus.st_gid == referenceStatus.st_gid) ||
-        ::fchown(file, referenceStatus.st_uid, referenceStatus.st_gid) == 0 || errno == EPERM)
+        ::fchown(descriptor, referenceStatus.st_uid, referenceStatus.st_gid) == 0 || errno == EPERM)
         return {};
     return systemCallError(writeErrorPrefix(), path, errno);
 }
@@ -112,25 +112,27 @@ Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
     return {};
 }
 
-/// Creates the file `to` with the content `bytes`, and gives it the owner and extended attributes
-/// of the open file `from`. `referenceStatus` must be the result of fstat() for `from`.
-Result<> createFileWithMetadata(const FileDescriptor &from, const struct stat &referenceStatus,
-                                mode_t mode, const QString &to, const QByteArray &bytes,
+/// Creates `newFilePath` with the content `bytes`, and gives it the owner and extended attributes
+/// of `referenceFile`. `referenceStatus` must be the result of fstat() for that file.
+Result<> createFileWithMetadata(const FileDescriptor &referenceFile,
+                                const struct stat &referenceStatus, mode_t mode,
+                                const QString &newFilePath, const QByteArray &bytes,
                                 bool shouldCopyTimestamps)
 {
-    FileDescriptor file(
-        ::open(nativePath(to).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
+    FileDescriptor file(::open(nativePath(newFilePath).c_str(),
+                               O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
     if (file < 0)
-        return systemCallError(writeErrorPrefix(), to, errno);
-    if (const Result<> writeResult = writeAll(file, to, bytes); !writeResult)
+        return systemCallError(writeErrorPrefix(), newFilePath, errno);
+    if (const Result<> writeResult = writeAll(file, newFilePath, bytes); !writeResult)
         return writeResult;
-    if (const Result<> ownerResult = setOwner(file, to, referenceStatus); !ownerResult)
-        return ownerResult;
-    copyExtendedAttributes(from, file, mode);
+    if (const Result<> setOwnerResult = setOwner(file, newFilePath, referenceStatus);
+        !setOwnerResult)
+        return setOwnerResult;
+    copyExtendedAttributes(referenceFile, file, mode);
     const std::array timestamps{referenceStatus.st_atim, referenceStatus.st_mtim};
     if (::fchmod(file, mode & kPermissionBitsMask) != 0 ||
         (shouldCopyTimestamps && ::futimens(file, timestamps.data()) != 0) || !file.close())
-        return systemCallError(writeErrorPrefix(), to, errno);
+        return systemCallError(writeErrorPrefix(), newFilePath, errno);
     return {};
 }
 
@@ -182,14 +184,14 @@ Result<> copyFile(const QString &from, const QString &to)
     return createFileWithMetadata(source, status, status.st_mode, to, bytes, true);
 }
 
-Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QString &to,
+Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QString &newFilePath,
                                const QByteArray &bytes)
 {
     const FileDescriptor source(::open(nativePath(referencePath).c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status {};
     if (source < 0 || ::fstat(source, &status) != 0)
         return systemCallError(readErrorPrefix(), referencePath, errno);
-    return createFileWithMetadata(source, status, mode_t(mode), to, bytes, false);
+    return createFileWithMetadata(source, status, mode_t(mode), newFilePath, bytes, false);
 }
 
 Result<> makeFolders(const QString &folder, const QString &root, int mode)
@@ -197,8 +199,8 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
     if (folder == root || QFileInfo(folder).isDir())
         return {};
     const QString parent = QFileInfo(folder).path();
-    if (const Result<> parentResult = makeFolders(parent, root, mode); !parentResult)
-        return parentResult;
+    if (const Result<> createParentResult = makeFolders(parent, root, mode); !createParentResult)
+        return createParentResult;
     struct stat rootStatus {};
     if (::stat(nativePath(root).c_str(), &rootStatus) != 0)
         return systemCallError(readErrorPrefix(), root, errno);
@@ -208,9 +210,9 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
         ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (newFolderDescriptor < 0)
         return systemCallError(writeErrorPrefix(), folder, errno);
-    if (const Result<> ownerResult = setOwner(newFolderDescriptor, folder, rootStatus);
-        !ownerResult)
-        return ownerResult;
+    if (const Result<> setOwnerResult = setOwner(newFolderDescriptor, folder, rootStatus);
+        !setOwnerResult)
+        return setOwnerResult;
     if (::fchmod(newFolderDescriptor, mode_t(mode)) != 0)
         return systemCallError(writeErrorPrefix(), folder, errno);
     return {};

@@ -32,9 +32,9 @@ Result<QString> realPathOf(const QString &path);
 /// the size of `from` changes while it is read.
 Result<> copyFile(const QString &from, const QString &to);
 
-/// Creates the file `to` with the owner and extended attributes of the file `referencePath`. ACLs
-/// are not copied if `mode` makes the file private. Fails if `to` exists.
-Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QString &to,
+/// Creates `newFilePath` with the owner and extended attributes of the file `referencePath`. ACLs
+/// are not copied if `mode` makes the file private. Fails if the file exists.
+Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QString &newFilePath,
                                const QByteArray &bytes);
 
 /// The mode of folders that contain passwords.

@@ -18,17 +18,17 @@ qint64 readServerPid(const QString &pidFile)
     if (!file.open(QIODevice::ReadOnly))
         return 0;
     const qint64 processId = file.readLine(kMaxPidLength).trimmed().toLongLong();
-    QFile commandLine(u"/proc/%1/cmdline"_s.arg(processId));
-    if (processId <= 0 || !commandLine.open(QIODevice::ReadOnly))
+    QFile commandLineFile(u"/proc/%1/cmdline"_s.arg(processId));
+    if (processId <= 0 || !commandLineFile.open(QIODevice::ReadOnly))
         return 0;
     const QString home = QFileInfo(QFileInfo(pidFile).absolutePath()).canonicalFilePath();
-    const QList<QByteArray> arguments = commandLine.readAll().split('\0');
-    const bool isServer = std::ranges::any_of(arguments, [&](const QByteArray &argument) {
+    const QList<QByteArray> arguments = commandLineFile.readAll().split('\0');
+    const bool isServerOfHome = std::ranges::any_of(arguments, [&](const QByteArray &argument) {
         return argument.startsWith(homeOptionPrefix) &&
                QFileInfo(QFile::decodeName(argument.mid(homeOptionPrefix.size())))
                        .canonicalFilePath() == home;
     });
-    return isServer ? processId : 0;
+    return isServerOfHome ? processId : 0;
 }
 
 void waitForExitOrCancel(QProcess &process, const CancelCheck &isCancelled)

@@ -45,7 +45,7 @@ tl::unexpected<Error> fail(QString message, QString file = {}, int line = 0);
 
 /// Returns `error` as a failed Result that names the plan setting to correct. `where` is the key of
 /// that setting, such as "cluster/domain".
-inline tl::unexpected<Error> failAt(QString where, Error error)
+inline tl::unexpected<Error> failAtPlanSetting(QString where, Error error)
 {
     error.where = std::move(where);
     return tl::unexpected(std::move(error));

@@ -66,8 +66,9 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
 {
     const auto reportIfUnreadable = [&](const QString &planKey, const QString &path,
                                         const Fix &fix) {
-        const auto jar = input.packs.jars.inPlan.constFind(path);
-        if (!path.isEmpty() && jar != input.packs.jars.inPlan.constEnd() && !jar->wasManifestRead)
+        const auto jar = input.packs.jars.jarByPlanPath.constFind(path);
+        if (!path.isEmpty() && jar != input.packs.jars.jarByPlanPath.constEnd() &&
+            !jar->wasManifestRead)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), fix);
     };
@@ -99,13 +100,13 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     }
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
-             isNewConnectorJ = jar->isNewConnectorJ()](ClusterPlan &plan) {
+             isConnectorJ8OrLater = jar->isConnectorJ8OrLater()](ClusterPlan &plan) {
                 const auto changed =
                     std::ranges::find(plan.connections, name, &DatabaseConnection::name);
                 if (changed == plan.connections.end())
                     return;
                 changed->driverJar = path;
-                changed->driverClass = changed->type->driverClassNames[isNewConnectorJ ? 1 : 0];
+                changed->driverClass = changed->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
             }};
 }
 

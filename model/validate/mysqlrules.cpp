@@ -297,7 +297,8 @@ void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
     const QString option = u"rewriteBatchedStatements"_s;
     if (context.input.profile == nullptr ||
         hasWideEventTables(*context.input.profile) != forWideEventTables ||
-        context.driver().isNewConnectorJ() || context.connection.driverClass == kConnectorJ8Class ||
+        context.driver().isConnectorJ8OrLater() ||
+        context.connection.driverClass == kConnectorJ8Class ||
         urlOption(context.connection.urlOptions, option).toLower() != "true"_L1)
         return;
     context.addIssue(
@@ -384,13 +385,14 @@ void checkUnknownDriverClass(const ConnectionRuleContext &context)
     context.addIssue(
         "driverClass"_L1, Text::tr("%1 is not a class of Connector/J").arg(name),
         Text::tr("Use %1, or %2 from Connector/J 8 on.").arg(kConnectorJ5Class, kConnectorJ8Class),
-        driverClassFix(context,
-                       context.driver().isNewConnectorJ() ? kConnectorJ8Class : kConnectorJ5Class));
+        driverClassFix(context, context.driver().isConnectorJ8OrLater() ? kConnectorJ8Class
+                                                                        : kConnectorJ5Class));
 }
 
 void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
 {
-    if (context.driver().isNewConnectorJ() && context.connection.driverClass == kConnectorJ5Class)
+    if (context.driver().isConnectorJ8OrLater() &&
+        context.connection.driverClass == kConnectorJ5Class)
         context.addIssue("driverClass"_L1,
                          Text::tr("The driver class has another name from Connector/J 8 on"),
                          Text::tr("Use %1. The old name still works, but logs a warning.")
@@ -403,7 +405,7 @@ void checkDriverClassIsInJar(const ConnectionRuleContext &context)
     const JarInfo jar = context.driver();
     const QString name = driverClassOf(context.connection, context.connection.url).trimmed();
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isOldConnectorJ() && name == kConnectorJ8Class) ||
+    if ((jar.isConnectorJBefore8() && name == kConnectorJ8Class) ||
         (isMariaDb && name.startsWith("com.mysql."_L1)))
         context.addIssue(
             "driverClass"_L1, Text::tr("%1 does not contain the class %2").arg(jar.name(), name),

@@ -206,8 +206,7 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
     const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
     for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
-        if (!pack.contents.databasesWithoutInsertQuery.filter(server, Qt::CaseInsensitive)
-                 .isEmpty())
+        if (!pack.contents.databasesWithoutInsertSql.filter(server, Qt::CaseInsensitive).isEmpty())
             issues.add(
                 pack.planKey,
                 u"%1: %2"_s.arg(

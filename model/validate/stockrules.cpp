@@ -50,7 +50,7 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 {
     addIssueForAffectedNodes(
         input, issues,
-        [](const PackSurvey &home) { return home.certificate && home.certificate->isStock; },
+        [](const PackSurvey &home) { return home.certificate && home.certificate->isWso2Default; },
         Text::tr("The server still has the default private key: %1"),
         Text::tr("Anyone with a product pack could decrypt its traffic or impersonate it."),
         keyReplacementInstruction());
@@ -61,7 +61,7 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
     addIssueForAffectedNodes(
         input, issues,
         [](const PackSurvey &home) {
-            const bool hasStockCertificate = home.certificate && home.certificate->isStock;
+            const bool hasStockCertificate = home.certificate && home.certificate->isWso2Default;
             return home.hasDefaultKeystorePassword && !hasStockCertificate;
         },
         Text::tr("The keystore still has the default password, wso2carbon: %1"),

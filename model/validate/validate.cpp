@@ -88,8 +88,8 @@ void Issues::removeMisleadingIpv6Issues()
 
 JarInfo RuleInput::jar(const QString &path) const
 {
-    const auto found = packs.jars.inPlan.constFind(path);
-    return found == packs.jars.inPlan.constEnd() ? identifyJarByFileName(path) : *found;
+    const auto found = packs.jars.jarByPlanPath.constFind(path);
+    return found == packs.jars.jarByPlanPath.constEnd() ? identifyJarByFileName(path) : *found;
 }
 
 bool RuleInput::areInstalledJarsKnown() const

@@ -78,7 +78,7 @@ private slots:
     {
         const JarInfo jar = identifyJar(u"/nowhere/mysql-connector-j-8.0.33.jar"_s);
         QVERIFY(!jar.wasManifestRead);
-        QVERIFY(jar.isNewConnectorJ());
+        QVERIFY(jar.isConnectorJ8OrLater());
         QCOMPARE(identifyJar({}), JarInfo());
     }
 
@@ -150,7 +150,7 @@ private slots:
         JarSearchPaths places;
         for (const QString &jar :
              plan.deploymentSync.clientJars + QStringList(plan.connection().driverJar))
-            places.inPlan.insert(jar, jar);
+            places.localPathByPlanPath.insert(jar, jar);
         QStringList errors;
         for (const Issue &issue : issuesOf(plan, scanForJars(places))) {
             if (issue.severity == Severity::Error)
@@ -206,7 +206,7 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         plan.connection().driverJar = u"/tmp/no-such-driver.jar"_s;
         JarSearchPaths places;
-        places.inPlan.insert(plan.connection().driverJar, plan.connection().driverJar);
+        places.localPathByPlanPath.insert(plan.connection().driverJar, plan.connection().driverJar);
         const QList<Issue> issues = issuesOf(plan, scanForJars(places));
         const auto told = std::ranges::find(issues, u"jar.unreadable"_s, &Issue::id);
         QVERIFY(told != issues.end());

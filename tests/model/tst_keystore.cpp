@@ -50,11 +50,11 @@ private slots:
         const auto found = serverCertificate(stock, u"WSO2carbon"_s);
         QVERIFY(found.has_value());
         QCOMPARE(found->expiryTime, QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
-        QVERIFY(found->isStock);
+        QVERIFY(found->isWso2Default);
         QVERIFY(!serverCertificate(stock, u"b"_s)); // has no key
         const auto own =
             serverCertificate(make(u"own"_s, u"JKS"_s, u"CN=das.example.com"_s), u"wso2carbon"_s);
-        QVERIFY(own && !own->isStock);
+        QVERIFY(own && !own->isWso2Default);
     }
 
     void encrypted_keystore_yields_no_certificate()

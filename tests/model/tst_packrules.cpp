@@ -407,9 +407,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                   "<rdbms-configuration><database "
                                   "name='h2'><recordMergeQuery/></database><database "
                                   "name='mysql'/></rdbms-configuration>"}});
-            packs.source->databasesWithoutInsertQuery =
-                pack.survey(kNewest).databasesWithoutInsertQuery;
-            QCOMPARE(packs.source->databasesWithoutInsertQuery, {u"mysql"_s});
+            packs.source->databasesWithoutInsertSql =
+                pack.survey(kNewest).databasesWithoutInsertSql;
+            QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
         });
     row("a scheme that only the nodes have", {u"warning pack.membership source"_s}, u"membership"_s,
         [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::KeepExisting; });

@@ -24,7 +24,8 @@ private slots:
         QVERIFY_OK(driver.session().save(file));
         QVERIFY_OK(driver.session().open(file)); // only a new plan takes jars by itself
         QVERIFY(driver.wizard().goToStep(u"databases"_s));
-        QTRY_VERIFY(!driver.session().packs().jars.inPlan.isEmpty()); // the first look is over
+        QTRY_VERIFY(
+            !driver.session().packs().jars.jarByPlanPath.isEmpty()); // the first look is over
 
         driver.dialogs().shouldAcceptQuestions = false;
         driver.click(u"downloadJarsButton"_s);

@@ -231,7 +231,7 @@ private slots:
                              .version = QVersionNumber(5, 1, 49),
                              .wasManifestRead = true};
         session.setHomeAndJarSurveys(
-            {}, {.inPlan = {{driver.path, driver}}, .discoveredJars = {driver}});
+            {}, {.jarByPlanPath = {{driver.path, driver}}, .discoveredJars = {driver}});
         QCOMPARE(session.plan().connection().driverJar, driver.path);
         QVERIFY(!session.isModified());
         QVERIFY(isUneditedInitialPlan(session.plan()));

@@ -243,7 +243,7 @@ void ServerRows::chooseDriverJar()
         [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool usesNewDriverClass = identifyJarByFileName(path).isNewConnectorJ();
+                const bool usesNewDriverClass = identifyJarByFileName(path).isConnectorJ8OrLater();
                 connection.driverJar = path;
                 connection.driverClass =
                     connection.type->driverClassNames[usesNewDriverClass ? 1 : 0];

@@ -30,7 +30,7 @@ JarSearchPaths HomeWatch::pathsToScan() const
     const ClusterPlan &plan = m_session.plan();
     JarSearchPaths searchPaths{{}, m_session.resolvePath(plan.source), {}};
     for (const QString &jar : jarPathsOf(plan))
-        searchPaths.inPlan.insert(jar, m_session.resolvePath(jar));
+        searchPaths.localPathByPlanPath.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
         if (!node.snapshotOrHomePath().isEmpty())
             searchPaths.installationFolders.append(node.snapshotOrHomePath());

@@ -34,7 +34,7 @@ CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
                 Text::tr("Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on")
                     .arg(kConnectorJ8Class)};
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isOldConnectorJ() && driverClass == kConnectorJ8Class) ||
+    if ((jar.isConnectorJBefore8() && driverClass == kConnectorJ8Class) ||
         (isMariaDb && driverClass.startsWith("com.mysql."_L1)))
         return {ProbeStatus::Failed,
                 Text::tr("%1 does not contain the class %2").arg(jar.name(), driverClass),

@@ -31,7 +31,7 @@ TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5)
 
 bool usesConnectorJ5(const DatabaseConnection &mysql)
 {
-    return !identifyJar(mysql.driverJar).isNewConnectorJ() &&
+    return !identifyJar(mysql.driverJar).isConnectorJ8OrLater() &&
            mysql.driverClass != "com.mysql.cj.jdbc.Driver"_L1;
 }
 
