@@ -116,7 +116,8 @@ private slots:
     void servers_run_as_the_owner_of_their_installation_folder()
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            const QFileInfo process(u"/proc/%1"_s.arg(test::StandInJava::processOf(node.home)));
+            const QFileInfo process(
+                u"/proc/%1"_s.arg(test::StandInJava::serverProcessId(node.home)));
             QCOMPARE(process.owner(), QString::fromLatin1(test::kServerUserName));
         }
     }
