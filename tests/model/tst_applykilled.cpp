@@ -247,10 +247,10 @@ private:
     {
         for (const HomeChanges &home : changes()) {
             FolderSnapshot expected = test::withoutModificationTimes(m_oldHomes.value(home.home));
-            expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressed);
+            expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressedContent);
             const QString carbon =
                 home.home.endsWith(homeName(1)) ? u"common/carbon.xml"_s : u"conf/carbon.xml"_s;
-            expected[carbon].content = qUncompress(home.files[1].compressed);
+            expected[carbon].content = qUncompress(home.files[1].compressedContent);
             test::TreeEntry folder = expected[u"conf"_s];
             expected.insert(u"lib"_s, folder);
             expected.insert(u"lib/ext"_s, folder);

@@ -97,7 +97,7 @@ private slots:
         for (const HomeChanges &home : homes) {
             QFile file(home.home + u"/conf/carbon.xml"_s);
             QVERIFY(file.open(QIODevice::ReadOnly));
-            QCOMPARE(file.readAll(), qUncompress(home.files.first().compressed));
+            QCOMPARE(file.readAll(), qUncompress(home.files.first().compressedContent));
         }
         QVERIFY_OK(restoreHomes({homes[0].home, homes[1].home}, EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());

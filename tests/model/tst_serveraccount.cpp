@@ -71,7 +71,7 @@ private slots:
     void job_starts_the_server_as_the_owner_of_its_folder()
     {
         QFETCH(const unsigned, owner);
-        m_node->giveTo(owner);
+        m_node->chownInstallationFolder(owner);
         const ScriptRun job = run(u"job.sh"_s, {u"start"_s});
         QVERIFY2(startedAs() == QByteArray::number(owner), qPrintable(job.output));
     }
@@ -90,7 +90,7 @@ private slots:
     {
         QFETCH(const QString, script);
         QFETCH(const unsigned, folderOwner);
-        m_node->giveTo(kDaemon);
+        m_node->chownInstallationFolder(kDaemon);
         QCOMPARE(::chown(qPrintable(m_node->home), folderOwner, folderOwner), 0);
         qputenv("das_account", "root");
         const ScriptRun refused = run(script, {u"start"_s});
@@ -102,7 +102,7 @@ private slots:
     /// A job that only stops and restores starts the server again if a step fails.
     void failed_job_does_not_restart_as_root_from_files_of_another_user()
     {
-        m_node->giveTo(kDaemon);
+        m_node->chownInstallationFolder(kDaemon);
         BundleScriptFixture::createFile(m_node->bundle + u"/das-setup/rollback.sh"_s, "exit 2\n");
         qputenv("das_account", "root");
         const ScriptRun job = run(u"job.sh"_s, {u"stop"_s, u"rollback"_s});
@@ -113,7 +113,7 @@ private slots:
     /// The owner could not write the files of that server, so it would not start again.
     void server_that_runs_as_another_user_is_not_stopped_for_a_restart()
     {
-        m_node->giveTo(kDaemon);
+        m_node->chownInstallationFolder(kDaemon);
         const test::StandInServer server(m_node->home);
         const ScriptRun job = run(u"job.sh"_s, {u"stop"_s, u"start"_s});
         QCOMPARE(job.exitCode, kRefused);
