@@ -86,12 +86,12 @@ void TestScreenReader::every_control_of_every_page_has_a_name()
 void TestScreenReader::issue_is_announced()
 {
     const QJsonArray heard =
-        m_reader.read(u"cluster"_s, {u"change"_s, u"Cluster domain"_s, QString()}).array();
+        m_reader.read(u"databases"_s, {u"change"_s, u"Host"_s, QString()}).array();
     const auto tells = [&heard](const QString &event, const QString &role, const QString &part) {
         return std::ranges::any_of(heard, [&](const QJsonValue &value) {
             const QJsonObject told = value.toObject();
             return told[u"event"_s] == event && told[u"role"_s] == role &&
-                   told[part] == u"The cluster domain is missing"_s;
+                   told[part] == u"The MySQL host is missing"_s;
         });
     };
     QVERIFY(tells(u"object:state-changed:showing"_s, u"notification"_s, u"name"_s));
