@@ -4,6 +4,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
+#include "support/guideplan.h"
 #include "support/overlaypack.h"
 #include "support/process.h"
 #include "support/resultmacros.h"
@@ -59,7 +60,7 @@ PackSurvey goodSurvey()
 
 ClusterPlan plan()
 {
-    return samplePlan(Pattern::Custom, kNewest);
+    return test::samplePlanWithGuidePaths(Pattern::Custom, kNewest);
 }
 
 /// "warning pack.node-id source" of every issue.
@@ -73,7 +74,10 @@ QStringList linesOf(const QList<Issue> &issues)
 
 QList<Issue> issuesOf(const ClusterPlan &plan, const PackSurveys &packs)
 {
-    return validate(plan, profileById(plan.product), packs);
+    QList<Issue> issues = validate(plan, profileById(plan.product), packs);
+    // Each node has its own folder in these tests. tst_rules covers the hint about that.
+    issues.removeIf([](const Issue &issue) { return issue.id == u"spark.home.different"_s; });
+    return issues;
 }
 
 } // namespace
@@ -415,7 +419,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::KeepExisting; });
     row("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
-            p = samplePlan(Pattern::MinimumHa, p.product);
+            p = test::samplePlanWithGuidePaths(Pattern::MinimumHa, p.product);
             home(p, packs, 0).isQuorumEnabled = true;
         });
     row("a config registry for nodes that have run",

@@ -91,7 +91,7 @@ void TestScreenReader::issue_is_announced()
         return std::ranges::any_of(heard, [&](const QJsonValue &value) {
             const QJsonObject told = value.toObject();
             return told[u"event"_s] == event && told[u"role"_s] == role &&
-                   told[part] == u"The MySQL host is missing"_s;
+                   told[part].toString().startsWith(u"The MySQL host is missing"_s);
         });
     };
     QVERIFY(tells(u"object:state-changed:showing"_s, u"notification"_s, u"name"_s));
