@@ -28,7 +28,8 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
                                 const DiffPathPrefixes &diffHeaderPrefixes) {
-        const FileDiff diff = unifiedDiff(nodeId, file, PasswordVisibility::Masked, diffHeaderPrefixes);
+        const FileDiff diff =
+            unifiedDiff(nodeId, file, PasswordVisibility::Masked, diffHeaderPrefixes);
         if (diff.unified.isEmpty())
             return;
         QJsonObject object = toJson(nodeId, file, diff);

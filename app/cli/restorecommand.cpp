@@ -55,7 +55,8 @@ void refuse(const QList<EditedFile> &edited, CommandContext &context)
     for (const EditedFile &file : edited) {
         const FileChange change{
             file.path, file.currentContent, file.contentToRestore, 0644, false, false, {}};
-        context.printMultilineText(unifiedDiff(file.home, change, PasswordVisibility::Masked).unified);
+        context.printMultilineText(
+            unifiedDiff(file.home, change, PasswordVisibility::Masked).unified);
         context.printMessage(file.home + u'/' + file.path + u": "_s +
                              Text::tr("was edited after the last deployment"));
     }

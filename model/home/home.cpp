@@ -210,7 +210,8 @@ void collectDatasourceNames(Home &home)
     rememberDatasourceName(kLocalRegistryJsonKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
-    const QList<DatasourceInfo> datasourcesOfKnownDatabases = home.names.datasourcesByDatabaseKey.values();
+    const QList<DatasourceInfo> datasourcesOfKnownDatabases =
+        home.names.datasourcesByDatabaseKey.values();
     for (const DataSource &source : std::as_const(home.sources)) {
         if (std::ranges::count(datasourcesOfKnownDatabases, source.name, &DatasourceInfo::name) ==
             0)
@@ -233,7 +234,8 @@ void collectRegistryNames(Home &home)
         configMount.dataSource.text != governanceMount.dataSource.text;
     HomeNames &names = home.names;
     if (hasUsableDatasource(governanceMount))
-        names.sharedRegistry = {governanceMount.remoteInstanceId.text, governanceMount.dbConfig.text,
+        names.sharedRegistry = {governanceMount.remoteInstanceId.text,
+                                governanceMount.dbConfig.text,
                                 governanceMount.cacheIdMatchesDatasource};
     if (hasUsableDatasource(configMount) && hasSeparateConfigDatabase)
         names.configRegistry = {configMount.remoteInstanceId.text, configMount.dbConfig.text,

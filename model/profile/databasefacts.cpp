@@ -157,7 +157,8 @@ void addDatasourceVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase
     const bool holdsAnalyticsRecords = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;
     facts.flags[u"spark.comesToSqlServer"_s] |=
         isDatabaseTypeChanged && type.name == "sqlserver"_L1 &&
-        (holdsAnalyticsRecords || nodeDatabase.tables == TableCreationMethod::ScheduledSparkScripts);
+        (holdsAnalyticsRecords ||
+         nodeDatabase.tables == TableCreationMethod::ScheduledSparkScripts);
     facts.flags[u"spark.comesToPostgreSql"_s] |=
         isDatabaseTypeChanged && type.name == "postgresql"_L1 && holdsAnalyticsRecords;
 }

@@ -106,7 +106,8 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
                 if (changed == plan.connections.end())
                     return;
                 changed->driverJar = path;
-                changed->driverClass = changed->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
+                changed->driverClass =
+                    changed->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
             }};
 }
 
