@@ -14,6 +14,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QLabel>
+#include <QMessageBox>
 #include <QSettings>
 #include <QTcpServer>
 
@@ -176,7 +177,13 @@ private slots:
         QCOMPARE(driver().step(), u"write"_s);
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
-        QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Return);
+        // Enter would cancel, because the safe answer is the default.
+        const auto *question = qobject_cast<QMessageBox *>(QApplication::activeModalWidget());
+        QVERIFY(question != nullptr);
+        for (QAbstractButton *button : question->buttons()) {
+            if (question->buttonRole(button) == QMessageBox::DestructiveRole)
+                QTest::keyClick(button, Qt::Key_Space);
+        }
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kRollingOut);
         QCOMPARE(m_java.runningServerCount(), 0);
         QCOMPARE(test::firstDifference(homes(), m_before), QString());
