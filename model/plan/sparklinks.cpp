@@ -20,11 +20,12 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     QStringList linkPaths;
     QStringList pathsOnSameHost{normalizedHomePath(node)};
     for (const NodePlan &other : plan.nodes) {
-        const QString home = normalizedHomePath(other);
+        if (other.home == node.home)
+            continue; // The usual case needs no link, and must stay cheap in a large plan.
         if (!node.ip.isEmpty() && other.ip == node.ip)
-            pathsOnSameHost.append(home);
-        else if (other.roles.testFlag(Role::Analyzer) && home.startsWith(u'/'))
-            linkPaths.append(home);
+            pathsOnSameHost.append(normalizedHomePath(other));
+        else if (other.roles.testFlag(Role::Analyzer) && other.home.startsWith(u'/'))
+            linkPaths.append(normalizedHomePath(other));
     }
     linkPaths.removeDuplicates();
     linkPaths.removeIf(
