@@ -108,16 +108,16 @@ class Bench:
         self.row(f"bundle --full, {PACK_MEGABYTES} MB", **bundle, cp=lambda: self.cost("cp", "-r", packs, self.path("out")))
         shutil.rmtree(packs)
 
-    def numbered(self, number, kinds):
+    def numbered(self, number, kinds, has_own_home):
         name = f"n{number}"
         return dict(kinds[number % len(kinds)], id=name, ip=f"10.{number // 200}.1.{number % 200 + 1}",
                     hostName=f"{name}.example.com", managementHostName=f"mgt.{name}.example.com", database=f"das{name}",
-                    home=self.path(f"homes/{name}"))
+                    home=self.path(f"homes/{name}" if has_own_home else "common-home"))
 
-    def cluster(self, count, **values):
-        """With two receivers."""
+    def cluster(self, count, has_own_homes=False, **values):
+        """Writes a plan with two receivers. By default all nodes have one installation folder, as in a new plan."""
         others = [node for node in self.sample["nodes"] if "receiver" not in node["roles"]]
-        nodes = [self.numbered(number, self.sample["nodes"] if number < 7 else others) for number in range(count)]
+        nodes = [self.numbered(number, self.sample["nodes"] if number < 7 else others, has_own_homes) for number in range(count)]
         return self.plan(f"{count}.dasplan", nodes, **values,
                          deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode="n0"))
 
@@ -141,7 +141,7 @@ class Bench:
 
         def homes(count):
             shutil.rmtree(self.path("homes"), ignore_errors=True)
-            plan = self.cluster(count, spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
+            plan = self.cluster(count, has_own_homes=True, spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
             for number in range(count):
                 shutil.copytree(pack, self.path(f"homes/n{number}"))
             return plan
