@@ -131,8 +131,6 @@ class Bench:
         plan = self.cluster(700)
         self.row("diff, 700 nodes", **self.verb("diff", plan))
         self.row("bundle, 700 nodes", **self.verb("bundle", plan, "--out", self.path("out")))
-        plan = self.cluster(5000, cluster=dict(self.sample["cluster"], wellKnownMembers="receiver"))
-        self.row("bundle, 5000 nodes, 2 well-known", self.verb("bundle", plan, "--out", self.path("out"))["ours"], runs=1)
 
     def many_homes(self):
         """Each run of `apply` gets new copies of the sample pack."""
