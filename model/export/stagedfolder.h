@@ -13,7 +13,7 @@
 
 namespace das {
 
-/// What an export does if its folder contains the export of another plan.
+/// Selects how an export treats a folder that already contains the export of another plan.
 enum class OtherPlanFiles : quint8 {
     Refuse,
     Replace, ///< Replaced files are kept, with kBackupCopySuffix at the end of their names.
