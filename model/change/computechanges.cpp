@@ -216,7 +216,7 @@ void refuseNewSecretPlaceholders(NodeChanges &changes)
             [&file](const FileChange &candidate) { return candidate.path == file.path; });
         if (!secretPlaceholdersIn(file.before).contains(secretPlaceholdersIn(file.after)))
             changes.refusalReason = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
-                                             "`das-setup apply` on the node")
+                                             "`das-setup deploy --local` on the node")
                                         .arg(changes.nodeId, file.path);
     }
 }

@@ -112,8 +112,9 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
         state.skippedEncryptedPasswordCount += keepsEncryptedPassword ? 1 : 0;
         return state;
     }
-    Change change{op.id,    0, {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
-                  op.secret};
+    Change change{
+        op.id,     0,        {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
+        op.secret, op.effect};
     if (const Result<QString> oldValue = currentValue(m_kind, state.source, op);
         oldValue && !oldValue->isEmpty())
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*oldValue);

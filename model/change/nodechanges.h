@@ -1,5 +1,7 @@
 #pragma once
 
+#include "document/planedit.h"
+
 #include <QByteArray>
 #include <QList>
 #include <QString>
@@ -19,6 +21,8 @@ struct Change {
     QString after;       ///< The new value with passwords masked.
     QString reason;      ///< The translated explanation of why the change is needed.
     bool secret = false; ///< True if the edit writes a password.
+    /// What the change means for a running server, according to the product profile.
+    EditEffect effect = EditEffect::NeedsRestart;
 };
 
 /// The old and the new contents of one file in an installation folder.

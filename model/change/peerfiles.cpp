@@ -278,7 +278,7 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
     if (!files->hasSecrets)
         changes->refusalReason =
             Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "
-                     "snapshot with snapshot.sh --with-secrets")
+                     "snapshot with the option --with-secrets")
                 .arg(node.id, templateNode->id);
     return changes;
 }

@@ -38,6 +38,16 @@ enum class EditVerb : quint8 {
     JavaOption,
 };
 
+/// Describes what an edit means for a server that is already running.
+enum class EditEffect : quint8 {
+    /// The server must be restarted to use the new value.
+    NeedsRestart,
+    /// The value matters only while the server starts, so a running server need not be restarted.
+    NextStart,
+    /// The server must be restarted, and then no longer joins servers that have the old value.
+    SplitsCluster,
+};
+
 /// Java's option for the maximum heap size. Its value follows directly, without an equals sign.
 inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
 
@@ -65,6 +75,7 @@ struct EditOp {
     std::optional<QString> defaultValue;
     /// The untranslated explanation that the user sees next to the change.
     QString reason;
+    EditEffect effect = EditEffect::NeedsRestart;
 
     bool operator==(const EditOp &) const = default;
 };

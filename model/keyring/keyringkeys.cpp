@@ -46,10 +46,29 @@ QString svnKeyringKey(const DeploymentSyncPlan &sync)
                               normalizedUrl.toString(QUrl::FullyEncoded));
 }
 
+/// Returns the keyring key of the SSH password. The key lists all hosts, so that a saved password
+/// is never sent to a host for which it was not saved.
+QString sshKeyringKey(const ClusterPlan &plan)
+{
+    QStringList hosts;
+    for (const NodePlan &node : plan.nodes)
+        hosts.append(node.ip.toLower());
+    if (plan.ssh.user.isEmpty() || hosts.isEmpty())
+        return {};
+    hosts.sort();
+    hosts.removeDuplicates();
+    const QString key =
+        u"ssh %1 %2 %3 %4"_s.arg(percentEncodedUser(plan.ssh.user), hosts.join(u','),
+                                 QString::number(plan.ssh.port), plan.ssh.jumpHost);
+    return key.trimmed();
+}
+
 } // namespace
 
 QString keyringKey(const ClusterPlan &plan, const QString &name)
 {
+    if (name == kSshPasswordName)
+        return sshKeyringKey(plan);
     if (name == kSvnPasswordName)
         return svnKeyringKey(plan.deploymentSync);
     for (const DatabaseConnection &connection : plan.connections) {

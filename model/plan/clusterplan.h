@@ -238,6 +238,22 @@ struct EventProcessorPlan {
     bool operator==(const EventProcessorPlan &) const = default;
 };
 
+/// Describes how this computer signs in to the nodes' hosts. An empty member, or port 0, leaves the
+/// choice to the user's SSH configuration.
+struct SshPlan {
+    QString user;
+    int port = 0;
+    /// The path of a private key. It may be relative to the plan file or start with "~/".
+    QString keyFile;
+    /// The jump host in the syntax of `ssh -J`, such as "admin@gateway:2222".
+    QString jumpHost;
+    /// The user who owns the installation folders and runs the servers.
+    QString owner;
+    QJsonObject unknownKeys;
+
+    bool operator==(const SshPlan &) const = default;
+};
+
 /// Describes one node, which is one server of the cluster.
 struct NodePlan {
     QString id;
@@ -295,6 +311,7 @@ struct ClusterPlan {
     ClusterSettings cluster;
     SparkPlan spark;
     EventProcessorPlan eventProcessor;
+    SshPlan ssh;
     QList<NodePlan> nodes;
     QJsonObject unknownKeys;
 

@@ -9,6 +9,9 @@ namespace das {
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
 /// The name of the Subversion password in the secrets file and in error messages.
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
+/// The name of the SSH user's password in the secrets file. It is only used to sign in to the
+/// hosts, so it must never be among the passwords from which configuration files are created.
+inline constexpr QLatin1StringView kSshPasswordName{"ssh.password"};
 
 /// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
 /// diff.

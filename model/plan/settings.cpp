@@ -298,6 +298,24 @@ constexpr Setting kEventProcessorSettings[]{
                                       "The server never deletes its files in cep_persistence.")},
 };
 
+constexpr Setting kSshSettings[]{
+    {.key = "user"_L1,
+     .accessor = kPlainFieldAccessor<&SshPlan::user>,
+     .presence = OmittedIfDefault},
+    {.key = "port"_L1,
+     .accessor = kPlainFieldAccessor<&SshPlan::port>,
+     .presence = OmittedIfDefault},
+    {.key = "keyFile"_L1,
+     .accessor = kPlainFieldAccessor<&SshPlan::keyFile>,
+     .presence = OmittedIfDefault},
+    {.key = "jumpHost"_L1,
+     .accessor = kPlainFieldAccessor<&SshPlan::jumpHost>,
+     .presence = OmittedIfDefault},
+    {.key = "owner"_L1,
+     .accessor = kPlainFieldAccessor<&SshPlan::owner>,
+     .presence = OmittedIfDefault},
+};
+
 constexpr Setting kNodeSettings[]{
     {.key = "id"_L1,
      .accessor = kPlainFieldAccessor<&NodePlan::id>,
@@ -417,6 +435,11 @@ std::span<const Setting> settingsOf(const SparkPlan &)
 std::span<const Setting> settingsOf(const EventProcessorPlan &)
 {
     return kEventProcessorSettings;
+}
+
+std::span<const Setting> settingsOf(const SshPlan &)
+{
+    return kSshSettings;
 }
 
 std::span<const Setting> settingsOf(const NodePlan &)

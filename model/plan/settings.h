@@ -50,6 +50,7 @@ std::span<const Setting> settingsOf(const DeploymentSyncPlan &);
 std::span<const Setting> settingsOf(const ClusterSettings &);
 std::span<const Setting> settingsOf(const SparkPlan &);
 std::span<const Setting> settingsOf(const EventProcessorPlan &);
+std::span<const Setting> settingsOf(const SshPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
 /// Visits the sections that follow the databases in a plan file. It is a separate function because
@@ -62,6 +63,7 @@ void visitSectionsAfterDatabases(auto &visitor, auto &plan)
     visitor.visitObject("cluster"_L1, plan.cluster);
     visitor.visitObject("spark"_L1, plan.spark);
     visitor.visitObject("eventProcessor"_L1, plan.eventProcessor, KeyPresence::Optional);
+    visitor.visitObject("ssh"_L1, plan.ssh, KeyPresence::OmittedIfDefault);
     visitor.visitList("nodes"_L1, plan.nodes);
 }
 

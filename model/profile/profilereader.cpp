@@ -20,6 +20,8 @@ constexpr std::array kEditVerbKeywords{
     Keyword{EditVerb::Set, "set"_L1}, Keyword{EditVerb::Uncomment, "uncomment"_L1},
     Keyword{EditVerb::Ensure, "ensure"_L1}, Keyword{EditVerb::SetChildren, "set-children"_L1},
     Keyword{EditVerb::JavaOption, "java-option"_L1}};
+constexpr std::array kEditEffectKeywords{Keyword{EditEffect::NextStart, "next-start"_L1},
+                                         Keyword{EditEffect::SplitsCluster, "splits-cluster"_L1}};
 
 /// The optional XML attributes that every rule accepts, whether it edits or only reads a setting.
 const QStringList kOptionalRuleAttributes{u"secret"_s, u"default"_s, u"trimmed"_s,
@@ -264,14 +266,16 @@ private:
         if (!takesXmlFragment)
             requiredAttributes.append(u"value"_s);
         m_xml.checkAttributes(element, requiredAttributes,
-                              kOptionalRuleAttributes +
-                                  QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s});
+                              kOptionalRuleAttributes + QStringList{u"after"_s, u"when"_s,
+                                                                    u"for-each"_s, u"once"_s,
+                                                                    u"effect"_s});
         EditTemplate edit = readCommonRuleAttributes(element);
         edit.op.verb = verb;
         edit.op.value = takesXmlFragment ? m_xml.readCdata(element) : element.attribute(u"value"_s);
         edit.op.precedingSiblingPath = element.attribute(u"after"_s);
         edit.op.insertsOnlyIfMissing = m_xml.readBoolAttribute(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
+        edit.op.effect = readEffect(element);
         edit.path = file.path;
         edit.kind = file.kind;
         edit.isOptional = file.optional;
@@ -283,6 +287,19 @@ private:
         checkXmlPathSyntax(element, edit);
         file.edits.append(edit);
         m_profile.settingRules.emplaceBack(edit).condition.append(u' ' + file.condition);
+    }
+
+    /// Returns the attribute "effect". Records an error if its value is unknown.
+    EditEffect readEffect(const QDomElement &element)
+    {
+        const QString name = element.attribute(u"effect"_s);
+        const auto *effect =
+            std::ranges::find(kEditEffectKeywords, name, &Keyword<EditEffect>::word);
+        if (effect != kEditEffectKeywords.end())
+            return effect->value;
+        if (element.hasAttribute(u"effect"_s))
+            m_xml.recordError(element, u"there is no effect \"%1\""_s.arg(name));
+        return EditEffect::NeedsRestart;
     }
 
     /// Returns the attribute "id", and records an error if the profile or an included file has

@@ -2,6 +2,8 @@
 
 #include "support/shellquote.h"
 
+#include <QSet>
+
 namespace das {
 
 namespace {
@@ -87,7 +89,7 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
 {
     const Role roleStartOrder[] = {Role::Receiver, Role::Analyzer, Role::Indexer, Role::Dashboard};
     QList<QList<NodePlan>> startGroups;
-    QStringList groupedNodeIds;
+    QSet<QString> groupedNodeIds;
     for (const Role role : roleStartOrder) {
         QList<NodePlan> startGroup;
         for (const NodePlan &node : plan.nodesWith(role)) {
@@ -98,7 +100,7 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
             return node.id == plan.deploymentSync.autoCommitNode;
         });
         for (const NodePlan &node : startGroup)
-            groupedNodeIds.append(node.id);
+            groupedNodeIds.insert(node.id);
         if (!startGroup.isEmpty())
             startGroups.append(startGroup);
     }

@@ -87,6 +87,8 @@ std::span<const Rule> jarRules();
 std::span<const Rule> syncRules();
 /// Returns the rules about the number of Spark masters and Spark's symbolic link.
 std::span<const Rule> sparkRules();
+/// Returns the rules about the SSH settings.
+std::span<const Rule> sshRules();
 /// Returns the rules about the contents of the product pack and the installation folders.
 std::span<const Rule> packRules();
 /// Returns the rules about default passwords, default keys and expiring certificates.

@@ -88,7 +88,7 @@ void checkAnalyzerPathsNeedLinks(const RuleInput &input, Issues &issues)
             Text::tr("%1 needs %2 as a link to its installation folder")
                 .arg(node.id, linkPaths.first()),
             Text::tr("Spark uses the leading analyzer's folder on all analyzers. A deployment over "
-                     "SSH and apply.sh create such links."),
+                     "SSH and the bundles create such links."),
             manualFix(Text::tr("To avoid them, give all analyzers the same installation folder")));
         return;
     }

@@ -63,6 +63,10 @@ void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
             issues.add(planKey, Text::tr("\"%1\" contains @das-setup:").arg(text),
                        Text::tr("Ansible replaces it with a password."),
                        manualFix(Text::tr("Enter another value")));
+        if (text.contains("__kept_"_L1))
+            issues.add(planKey, Text::tr("\"%1\" contains a placeholder of a snapshot").arg(text),
+                       Text::tr("This part stayed on the node, because it could be a secret."),
+                       manualFix(Text::tr("Enter the value itself")));
     });
 }
 
@@ -113,6 +117,8 @@ template <bool forNodeSettings>
 void checkIpv6Addresses(const RuleInput &input, Issues &issues)
 {
     forEachTextValue(input, [&](const QString &planKey, const QString &text) {
+        if (planKey.startsWith("ssh/"_L1)) // The servers never use the SSH settings.
+            return;
         const QString address = findIpv6Address(text);
         if (!address.isEmpty() && planKey.startsWith("nodes/"_L1) == forNodeSettings)
             issues.add(

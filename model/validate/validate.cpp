@@ -16,11 +16,11 @@ namespace das {
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 12> ruleTables()
+std::array<std::span<const Rule>, 13> ruleTables()
 {
     return {clusterRules(),          nodeRules(),       portRules(), connectionRules(), jarRules(),
             databaseRules(),         eventStoreRules(), syncRules(), sparkRules(),      packRules(),
-            insecureDefaultsRules(), textRules()};
+            insecureDefaultsRules(), sshRules(),        textRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths

@@ -75,6 +75,21 @@ class TestComputeChanges : public QObject {
     Q_OBJECT
 
 private slots:
+    void changes_have_the_effect_that_the_profile_declares()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
+        const Result<NodeChanges> changes = changesOf(plan, u"receiver1"_s, *samplePack());
+        QVERIFY(changes.has_value());
+        QMap<QString, EditEffect> effects;
+        for (const FileChange &file : changes->files) {
+            for (const Change &change : file.changes)
+                effects.insert(change.editId, change.effect);
+        }
+        QCOMPARE(effects.value(u"clustering.members"_s), EditEffect::NextStart);
+        QCOMPARE(effects.value(u"clustering.domain"_s), EditEffect::SplitsCluster);
+        QVERIFY(effects.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
+    }
+
     void members_are_all_other_nodes_or_the_nodes_of_one_role()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);

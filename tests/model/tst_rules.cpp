@@ -89,6 +89,16 @@ private slots:
         QCOMPARE(linesOf(issuesOf(*plan)), QStringList());
         QVERIFY(planToJson(*plan).contains(remark));
     }
+
+    void ssh_settings_are_valid_and_saved_only_if_set()
+    {
+        ClusterPlan plan = goodPlan();
+        QVERIFY(!planToJson(plan).contains("\"ssh\""));
+        plan.ssh = {u"admin"_s, 2222, u"~/my keys/id"_s, u"me@[2001:db8::1]:22"_s, u"wso2"_s, {}};
+        QCOMPARE(linesOf(issuesOf(plan)), QStringList());
+        QVERIFY(planFromJson(planToJson(plan), {}).value().ssh == plan.ssh);
+    }
+
     void valid_plan_has_no_issues();
     void sample_plans_have_no_errors_data();
     void sample_plans_have_no_errors();
@@ -487,6 +497,11 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         [](ClusterPlan &p) { p.deploymentSync.autoCommitNode = u"receiver9"_s; });
     row("warning sync.commit-node.not-a-receiver deploymentSync/autoCommitNode",
         [](ClusterPlan &p) { p.deploymentSync.autoCommitNode = u"indexer1"_s; });
+    row("error ssh.port.range ssh/port", [](ClusterPlan &p) { p.ssh.port = 65536; });
+    row("error ssh.name.invalid ssh/user",
+        [](ClusterPlan &p) { p.ssh.user = u"-oProxyCommand=x"_s; });
+    row("error ssh.name.invalid ssh/jumpHost", [](ClusterPlan &p) { p.ssh.jumpHost = u"a b"_s; });
+    row("error ssh.name.invalid ssh/owner", [](ClusterPlan &p) { p.ssh.owner = u"{{x}}"_s; });
     row("hint sync.client-jars.missing deploymentSync/clientJars",
         [](ClusterPlan &p) { p.deploymentSync.clientJars.clear(); });
     row("warning sync.client-jars.incomplete deploymentSync/clientJars",

@@ -6,15 +6,15 @@
         <set id="clustering.enable" at="/axisconfig/clustering/@enable" value="true" default="true" why="Turns clustering on"
              trimmed="true" stock="false" issue="import.clustering.off"/>
         <uncomment id="clustering.scheme" at="/axisconfig/clustering/parameter[@name='membershipScheme']" value="wka" when="cluster.isWka"
-             why="The member list requires wka" trimmed="true" issue="import.clustering.scheme"/>
+             why="The member list requires wka" effect="splits-cluster" trimmed="true" issue="import.clustering.scheme"/>
         <uncomment id="clustering.domain" at="/axisconfig/clustering/parameter[@name='domain']" value="${cluster.domain}"
-             why="Nodes of one domain form one cluster" issue="import.domain" what="the cluster domain"/>
+             why="Nodes of one domain form one cluster" effect="splits-cluster" issue="import.domain" what="the cluster domain"/>
         <uncomment id="clustering.port" at="/axisconfig/clustering/parameter[@name='localMemberPort']" value="${node.port}" default="4000"
              why="Port for cluster members, without port offset" trimmed="true" stock="4000"/>
         <uncomment id="clustering.host" at="/axisconfig/clustering/parameter[@name='localMemberHost']" value="${node.ip}" when="!node.hasAddressOfStart"
              why="The address that this node announces to the others" trimmed="true" stock="127.0.0.1"/>
         <set-children id="clustering.members" at="/axisconfig/clustering/members" for-each="cluster.members" when="!cluster.isMinimumHa cluster.isWka !cluster.listsMembers"
-                      why="Every other node of the cluster">
+                      why="Every other node of the cluster" effect="next-start">
             <![CDATA[
 <member>
     <hostName>${item.ip}</hostName>
@@ -23,7 +23,7 @@
 ]]>
         </set-children>
         <set-children id="clustering.pair" at="/axisconfig/clustering/members" for-each="cluster.members" when="cluster.isMinimumHa cluster.isWka !cluster.listsMembers"
-                      why="Both nodes, as in WSO2's guide">
+                      why="Both nodes, as in WSO2's guide" effect="next-start">
             <![CDATA[
 <member>
     <hostName>${item.ip}</hostName>

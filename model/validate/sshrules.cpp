@@ -1,0 +1,57 @@
+#include "support/oneline.h"
+#include "support/text.h"
+#include "validate/rules.h"
+#include "validate/ruletools.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+void checkSshPort(const RuleInput &input, Issues &issues)
+{
+    const int port = input.plan.ssh.port;
+    if (port < 0 || port > 65535)
+        issues.add(u"ssh/port"_s, Text::tr("%1 is not a valid SSH port").arg(port),
+                   Text::tr("A port is a number from 1 to 65535."),
+                   {Text::tr("Use the port from your SSH configuration"),
+                    [](ClusterPlan &plan) { plan.ssh.port = 0; }});
+}
+
+/// Returns true if `name` cannot be mistaken for an option of ssh or sudo, for several arguments,
+/// or for an Ansible template.
+bool isSafeSshName(const QString &name)
+{
+    return !name.startsWith(u'-') && std::ranges::none_of(name, [](QChar c) {
+        return c.isSpace() || isControlOrBidiCharacter(c) || c == u'{' || c == u'}';
+    });
+}
+
+void checkSshNames(const RuleInput &input, Issues &issues)
+{
+    const auto checkName = [&issues](const QString &planKey, const QString &name) {
+        if (!isSafeSshName(name))
+            issues.add(
+                planKey, Text::tr("\"%1\" is not a valid name for SSH").arg(oneLine(name)),
+                Text::tr("It could be mistaken for an option or an Ansible template."),
+                manualFix(Text::tr("Enter a name without spaces, braces or a leading hyphen")));
+    };
+    checkName(u"ssh/user"_s, input.plan.ssh.user);
+    checkName(u"ssh/jumpHost"_s, input.plan.ssh.jumpHost);
+    checkName(u"ssh/owner"_s, input.plan.ssh.owner);
+}
+
+constexpr Rule kSshRules[] = {
+    {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings"},
+    {"ssh.name.invalid", Severity::Error, checkSshNames, "launcher, ssh settings"},
+};
+
+} // namespace
+
+std::span<const Rule> sshRules()
+{
+    return kSshRules;
+}
+
+} // namespace das
