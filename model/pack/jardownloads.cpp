@@ -25,27 +25,107 @@ Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
     return bytes;
 }
 
-Result<QByteArray> downloadWithMaven(const JarSource &jar, const CancelCheck &isCancelled)
+QString downloadedJarPath(const JarSource &jar)
+{
+    return jarDownloadFolder() + u'/' + jar.name;
+}
+
+/// Returns a pom.xml with which `mvn dependency:copy` copies `jars` into the folder of that file.
+QByteArray mavenProjectFor(const QList<JarSource> &jars)
+{
+    QString items;
+    for (const JarSource &jar : jars) {
+        const QStringList parts = QString(jar.mavenCoordinates).split(u':');
+        items += u"<artifactItem><groupId>%1</groupId><artifactId>%2</artifactId>"
+                 "<version>%3</version></artifactItem>"_s.arg(parts.value(0), parts.value(1),
+                                                              parts.value(2));
+    }
+    return u"<project><modelVersion>4.0.0</modelVersion><groupId>das-setup</groupId>"
+           "<artifactId>jars</artifactId><version>1</version><packaging>pom</packaging>"
+           "<build><plugins><plugin><artifactId>maven-dependency-plugin</artifactId>"
+           "<configuration><outputDirectory>${project.basedir}</outputDirectory>"
+           "<artifactItems>%1</artifactItems></configuration></plugin></plugins></build>"
+           "</project>"_s.arg(items)
+               .toUtf8();
+}
+
+/// Runs Maven to download `jars` into `folder`, and returns whether it succeeded. Fails if Maven is
+/// not installed or the folder cannot be written.
+Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
+                      const CancelCheck &isCancelled)
 {
     const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
     if (mavenExecutable.isEmpty())
-        return fail(Text::tr("Maven is not installed on this computer"), jar.name);
-    // Maven runs in an empty folder so that it finds no pom.xml.
-    const QTemporaryDir downloadFolder;
-    if (!downloadFolder.isValid())
-        return fail(downloadFolder.errorString(), QDir::tempPath());
+        return fail(Text::tr("Maven is not installed on this computer"));
+    if (!folder.isValid())
+        return fail(folder.errorString(), QDir::tempPath());
+    if (const Result<> writeResult =
+            writeFile(folder.filePath(u"pom.xml"_s), mavenProjectFor(jars), kPublicFileMode);
+        !writeResult)
+        return tl::unexpected(writeResult.error());
     QProcess maven;
-    maven.setWorkingDirectory(downloadFolder.path());
+    maven.setWorkingDirectory(folder.path());
     maven.setProcessChannelMode(QProcess::MergedChannels);
-    maven.start(mavenExecutable,
-                {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.mavenCoordinates,
-                 u"-DoutputDirectory="_s + downloadFolder.path()});
+    maven.start(mavenExecutable, {u"-B"_s, u"-q"_s, u"dependency:copy"_s});
     waitForExitOrCancel(maven, isCancelled);
-    if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
-        return readVerifiedJar(jar, downloadFolder.filePath(jar.name));
-    return fail(Text::tr("Maven failed. To see why, run: %1")
-                    .arg(u"mvn dependency:get -Dartifact="_s + jar.mavenCoordinates),
-                jar.name);
+    return maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0;
+}
+
+/// Verifies the jar that Maven has put into `folder`, stores it in jarDownloadFolder() and returns
+/// its path. `mavenResult` is the result of runMaven().
+Result<QString> storeDownloadedJar(const JarSource &jar, const QTemporaryDir &folder,
+                                   const Result<bool> &mavenResult)
+{
+    if (!mavenResult) {
+        const Error &error = mavenResult.error();
+        return fail(error.message, error.file.isEmpty() ? QString(jar.name) : error.file);
+    }
+    const Result<QByteArray> bytes = readVerifiedJar(jar, folder.filePath(jar.name));
+    if (!bytes && !*mavenResult)
+        return fail(Text::tr("Maven failed. To see why, run: %1")
+                        .arg(u"mvn dependency:get -Dartifact="_s + jar.mavenCoordinates),
+                    jar.name);
+    if (!bytes)
+        return tl::unexpected(bytes.error());
+    QDir().mkpath(jarDownloadFolder());
+    return writeFile(downloadedJarPath(jar), *bytes, kPublicFileMode).map([&jar] {
+        return downloadedJarPath(jar);
+    });
+}
+
+/// Returns true if `jar` is a JDBC driver, and a connection of its type names the class of another
+/// driver or driver version.
+bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
+{
+    return std::ranges::any_of(plan.connections, [&jar](const DatabaseConnection &connection) {
+        return connection.type->recommendedDriver.name == jar.name &&
+               !connection.driverClass.isEmpty() &&
+               connection.driverClass != connection.type->driverClassNames.front();
+    });
+}
+
+/// Inspects the product pack and the nodes' files, ignoring the nodes' copies of `downloadedNames`.
+/// An earlier deployment may have installed those copies, and node bundles still need the jars.
+PackSurveys surveyIgnoringJars(const ClusterPlan &plan, const QString &packPath,
+                               const QStringList &downloadedNames)
+{
+    QStringList nodePaths;
+    for (const NodePlan &node : plan.nodes)
+        nodePaths.append(node.snapshotOrHomePath());
+    PackSurveys packs{surveyPackAt(packPath, plan.product),
+                      surveyInstallationFolders(nodePaths, plan.product)};
+    packs.homes.removeIf(
+        [](QHash<QString, PackSurvey>::iterator home) { return !home->isUsable(); });
+    const auto isDownloaded = [&](const QString &name) { return downloadedNames.contains(name); };
+    for (PackSurvey &home : packs.homes) {
+        home.installedJarNames.removeIf(isDownloaded);
+        home.driverJarByDatabaseType.clear();
+        for (const QString &name : std::as_const(home.installedJarNames)) {
+            if (const DatabaseType *type = databaseTypeOfJar(name))
+                home.driverJarByDatabaseType.insert(type->name, name);
+        }
+    }
+    return packs;
 }
 
 } // namespace
@@ -87,17 +167,45 @@ JarSource jarForManualDownload(const JarSource &jar)
     return jar.page.isEmpty() ? kSvnKit : jar;
 }
 
+bool isJarDownloaded(const JarSource &jar)
+{
+    return readVerifiedJar(jar, downloadedJarPath(jar)).has_value();
+}
+
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled)
 {
-    QString path = jarDownloadFolder() + u'/' + jar.name;
-    if (readVerifiedJar(jar, path))
-        return path;
-    return downloadWithMaven(jar, isCancelled)
-        .and_then([&path](const QByteArray &bytes) {
-            QDir().mkpath(jarDownloadFolder());
-            return writeFile(path, bytes, kPublicFileMode);
-        })
-        .map([&path] { return path; });
+    return downloadJars({jar}, isCancelled).constFirst();
+}
+
+QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const CancelCheck &isCancelled)
+{
+    QList<JarSource> absentJars = jars;
+    absentJars.removeIf(isJarDownloaded);
+    const QTemporaryDir folder;
+    const Result<bool> mavenResult =
+        absentJars.isEmpty() ? Result<bool>(true) : runMaven(absentJars, folder, isCancelled);
+    const QStringList absentNames = jarFileNames(absentJars);
+    QList<Result<QString>> paths;
+    for (const JarSource &jar : jars)
+        paths.append(absentNames.contains(jar.name) ? storeDownloadedJar(jar, folder, mavenResult)
+                                                    : Result<QString>(downloadedJarPath(jar)));
+    return paths;
+}
+
+QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
+{
+    QList<JarSource> jars = missingJars(plan, {});
+    jars.removeIf([&plan](const JarSource &jar) {
+        return conflictsWithDriverClass(plan, jar) || !isJarDownloaded(jar);
+    });
+    if (jars.isEmpty())
+        return {};
+    const QStringList missingNames =
+        jarFileNames(missingJars(plan, surveyIgnoringJars(plan, packPath, jarFileNames(jars))));
+    jars.removeIf([&](const JarSource &jar) { return !missingNames.contains(jar.name); });
+    for (const JarSource &jar : std::as_const(jars))
+        addJarToPlan(plan, downloadedJarPath(jar));
+    return jarFileNames(jars);
 }
 
 void addJarToPlan(ClusterPlan &plan, const QString &path)

@@ -15,6 +15,21 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 /// fails, if the SHA-256 hash is wrong, or if `isCancelled` returns true.
 Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
 
+/// Downloads `jars` like downloadJar(), but starts Maven at most once. Returns the path or the
+/// error of each jar, in the same order.
+QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const CancelCheck &isCancelled);
+
+/// Returns true if `jar` is in jarDownloadFolder() and has the right SHA-256 hash.
+bool isJarDownloaded(const JarSource &jar);
+
+/// Adds the jars from jarDownloadFolder() that the plan needs and lacks, and returns their file
+/// names. A jar is not added if the nodes get an equivalent one from the product pack at
+/// `packPath`, from their snapshots or from their installation folders on this computer. A JDBC
+/// driver is not added if the plan names the class of another driver.
+///
+/// The function never downloads anything, but it blocks on file access.
+QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath);
+
 /// Returns the jar that the user should download in place of `jar` if Maven is not available.
 /// WSO2's all-in-one SVNKit jar replaces SVNKit and its dependencies. Any other jar is returned
 /// unchanged.

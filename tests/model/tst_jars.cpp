@@ -2,6 +2,7 @@
 #include "export/zipwriter.h"
 #include "pack/jardownloads.h"
 #include "pack/jars.h"
+#include "pack/missingdrivers.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
@@ -186,6 +187,47 @@ private slots:
         QCOMPARE(readFile(said()).value_or(""), "abc");
         QVERIFY_OK(mavenDoes("exit 1")); // it is not asked again
         QCOMPARE(said(), jarDownloadFolder() + u"/a-1.jar"_s);
+    }
+
+    void maven_starts_once_for_all_jars()
+    {
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_folder->path().toLocal8Bit());
+        QVERIFY_OK(writeFile(m_folder->filePath(u"mvn"_s),
+                             "#!/bin/sh\nprintf x >>\"$HOME/starts\"; printf abc >a-1.jar; exit 1",
+                             kPublicFileMode | QFile::ExeOwner));
+        const auto hash = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1;
+        const QList<Result<QString>> paths = downloadJars(
+            {{"a-1.jar"_L1, "g:a:1"_L1, hash, {}}, {"b-1.jar"_L1, "g:b:1"_L1, hash, {}}},
+            [] { return false; });
+        QVERIFY_OK(paths[0]);
+        QVERIFY(!paths[1]);
+        QCOMPARE(readFile(m_folder->filePath(u"starts"_s)).value_or(""), "x");
+    }
+
+    void downloaded_jar_with_a_wrong_checksum_is_not_used()
+    {
+        ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
+        write(u"das-setup/jars/"_s + plan.connection().type->recommendedDriver.name, kNoBundle);
+        QCOMPARE(addDownloadedJars(plan, {}), QStringList());
+        QCOMPARE(plan.connection().driverJar, QString());
+    }
+
+    void only_certainly_absent_drivers_are_missing()
+    {
+        ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
+        plan.connections.emplaceBack();
+        plan.connections.last().name = u"unused"_s;
+        changeDatabaseType(plan.connections.last(), databaseTypes().back());
+        QCOMPARE(missingDriverNames(plan, {u"ojdbc8.jar"_s}), QStringList{u"MySQL Connector/J"_s});
+        for (const QString &jar :
+             {u"mysql_connector_java_5.1.49_1.0.0.jar"_s, u"mariadb-java-client-2.7.jar"_s})
+            QCOMPARE(missingDriverNames(plan, {jar}), QStringList());
+        plan.connection().url = u"jdbc:db2://db1/{database}"_s;
+        QCOMPARE(missingDriverNames(plan, {u"ojdbc8.jar"_s}), QStringList{u"DB2 JDBC"_s});
+        QCOMPARE(missingDriverNames(plan, {u"db2jcc4.jar"_s}), QStringList());
+        plan.connection().driverJar = u"/jars/driver.jar"_s;
+        QCOMPARE(missingDriverNames(plan, {}), QStringList());
     }
 
     void downloaded_jars_complete_the_plan()

@@ -1,0 +1,82 @@
+#include "cli/fetchjars.h"
+
+#include "cli/interruption.h"
+#include "pack/jardownloads.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the path of a manually downloaded jar that replaces `jar`. If there is none, fails with
+/// `downloadError` and the address of the download page.
+Result<QString> findManuallyDownloadedJar(const JarSource &jar, const Error &downloadError)
+{
+    const JarSource replacement = jarForManualDownload(jar);
+    if (replacement.mavenCoordinates.isEmpty()) {
+        const QList<JarInfo> localJars = scanForJars({}).discoveredJars;
+        const auto found = std::ranges::find(localJars, QString(replacement.name), &JarInfo::name);
+        if (found != localJars.end())
+            return found->path;
+    }
+    return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
+                    .arg(Error{downloadError.message, replacement.name}.text(), replacement.page));
+}
+
+Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
+                             const CommandContext &context)
+{
+    const QList<JarSource> jars = missingJars(plan, packs);
+    if (!std::ranges::all_of(jars, isJarDownloaded))
+        context.printMessage(
+            Text::tr("Downloading the missing jars with Maven. This can take a few minutes."));
+    const Interruption stopSignals;
+    const QList<Result<QString>> downloads =
+        downloadJars(jars, [&] { return stopSignals.isStopRequested(); });
+    for (qsizetype i = 0; i < jars.size(); ++i) {
+        // WSO2's SVNKit bundle replaces several jars, so skip a jar that is no longer missing.
+        if (!jarFileNames(missingJars(plan, packs)).contains(jars[i].name))
+            continue;
+        const Result<QString> path = downloads[i] || stopSignals.isStopRequested()
+                                         ? downloads[i]
+                                         : findManuallyDownloadedJar(jars[i], downloads[i].error());
+        if (!path)
+            return tl::unexpected(path.error());
+        context.printMessage(*path);
+        addJarToPlan(plan, *path);
+    }
+    return {};
+}
+
+} // namespace
+
+CommandOption fetchJarsOption()
+{
+    return {u"--fetch-jars"_s, OptionKind::Flag,
+            Text::tr("Downloads missing jars with Maven and includes them")};
+}
+
+bool fetchMissingJars(ClusterWork &work, CommandContext &context)
+{
+    if (!context.hasFlag(u"--fetch-jars"_s))
+        return true;
+    const std::optional<PackSurveys> packs = inspectNodeSources(
+        work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work), work, context);
+    if (!packs)
+        return false;
+    if (const Result<> downloadResult = downloadMissingJars(work.plan, *packs, context);
+        !downloadResult) {
+        context.reportError(ExitFailure, downloadResult.error());
+        return false;
+    }
+    // Some issues of the database connections can be detected only once the driver is known.
+    for (const Issue &issue : validate(work.plan, nullptr)) {
+        if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
+            context.printMessage(formatIssue(issue));
+    }
+    return true;
+}
+
+} // namespace das

@@ -1,0 +1,77 @@
+#include "pack/missingdrivers.h"
+
+#include "pack/jars.h"
+#include "plan/databases.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the JDBC URLs of the planned databases whose connections have no driver jar.
+QStringList urlsWithoutDriverJar(const ClusterPlan &plan)
+{
+    QStringList urls;
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const Database &database = plan.databases.*shared.member;
+        if (shared.isNeededBy(plan) && database.isPlanned() &&
+            plan.connectionOf(database).driverJar.isEmpty())
+            urls.append(jdbcUrl(plan, database));
+    }
+    for (const NodePlan &node : plan.nodes) {
+        const Database database = localRegistryDatabase(plan, node);
+        if (database.isPlanned() && plan.connectionOf(database).driverJar.isEmpty())
+            urls.append(jdbcUrl(plan, database));
+    }
+    return urls;
+}
+
+/// Returns true if the file name suggests a driver for `type`. The server replaces hyphens with
+/// underscores when it copies a jar into dropins, so both spellings are accepted.
+bool looksLikeDriverFor(const DatabaseType &type, const QString &jarName)
+{
+    const QString name = jarName.toLower().replace(u'_', u'-');
+    const DatabaseType *typeOfJar = databaseTypeOfJar(name);
+    return (typeOfJar != nullptr && typeOfJar->name == type.name) || name.contains(type.name) ||
+           (isMySql(type) && name.contains("mariadb"_L1));
+}
+
+bool couldBeUnknownDriver(const QString &jarName)
+{
+    const JarKind kind = identifyJarByFileName(jarName).kind;
+    const bool isSvnLibrary =
+        kind == JarKind::SvnKit || kind == JarKind::Trilead ||
+        std::ranges::find(kSvnKitMavenJars, jarName, &JarSource::name) != kSvnKitMavenJars.end();
+    return !isSvnLibrary && databaseTypeOfJar(jarName) == nullptr;
+}
+
+} // namespace
+
+QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFileNames)
+{
+    QStringList titles;
+    for (const QString &url : urlsWithoutDriverJar(plan)) {
+        const DatabaseType *type = databaseTypeOfUrl(url);
+        if (type == nullptr) {
+            // The products include the driver for H2.
+            const QString scheme = url.section(u':', 1, 1).toUpper();
+            if (scheme != "H2"_L1 && std::ranges::none_of(jarFileNames, couldBeUnknownDriver))
+                titles.append(scheme + " JDBC"_L1);
+            continue;
+        }
+        const auto suppliesDriver = [type](const DatabaseConnection &connection) {
+            return connection.type->name == type->name && !connection.driverJar.isEmpty();
+        };
+        const auto isDriver = [type](const QString &name) {
+            return looksLikeDriverFor(*type, name);
+        };
+        if (std::ranges::none_of(plan.connections, suppliesDriver) &&
+            std::ranges::none_of(jarFileNames, isDriver))
+            titles.append(type->driverDisplayName);
+    }
+    titles.removeDuplicates();
+    return titles;
+}
+
+} // namespace das
