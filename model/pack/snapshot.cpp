@@ -1,7 +1,10 @@
 #include "pack/snapshot.h"
 
+#include "document/planedit.h"
+#include "document/xmlescape.h"
 #include "pack/packsource.h"
 #include "support/fileio.h"
+#include "support/sha256.h"
 #include "support/text.h"
 
 #include <QFile>
@@ -59,10 +62,40 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
         else if (key == "certificates"_L1 && isSafeRelativePath(value.section(u' ', 1)))
             snapshot.files.insert(value.section(u' ', 1),
                                   QByteArray::fromHex(value.section(u' ', 0, 0).toLatin1()));
+        else if (key == "digest"_L1)
+            snapshot.digests.insert(value.section(u' ', 0, 0), value.section(u' ', 1).toLatin1());
         else if (key == "name"_L1)
             snapshot.jars.append(value);
     }
     return std::nullopt;
+}
+
+/// Returns `password` as the editor writes it between the brackets in cipher-text.properties.
+QByteArray cipherTextSpelling(const QString &password)
+{
+    EditOp op;
+    op.location = u"a"_s;
+    op.value = u'[' + password + u']';
+    const Result<SourceText> edited =
+        decodeDocument(DocumentKind::Properties, "a=b", {}).and_then([&op](const SourceText &text) {
+            return planEdit(DocumentKind::Properties, text, op)
+                .and_then([&text](const QList<TextEdit> &edits) { return text.withEdits(edits); });
+        });
+    return edited ? edited->bytes().sliced(3).chopped(1) : QByteArray();
+}
+
+/// Returns the ways in which `secrets` may be written in the file with the content `bytes`.
+QList<QByteArray> passwordSpellings(const QByteArray &bytes, const Secrets &secrets)
+{
+    const Result<SourceText> xml = decodeDocument(DocumentKind::Xml, bytes, {});
+    QList<QByteArray> spellings;
+    for (const QString &password : secrets) {
+        const QString escaped = xml ? escapedXmlText(*xml, password).value_or(password) : password;
+        for (const QString &text : {escaped, password.toHtmlEscaped(), password})
+            spellings << text.toUtf8() << text.toLatin1();
+        spellings.append(cipherTextSpelling(password));
+    }
+    return spellings;
 }
 
 } // namespace
@@ -124,6 +157,26 @@ Result<Snapshot> openSnapshot(const QString &path)
                     ? Text::tr("the snapshot is incomplete or was edited; create it again")
                     : Text::tr("contains several servers; give snapshot.sh the folder of one"),
                 path);
+}
+
+Snapshot withKnownSecrets(Snapshot snapshot, const QByteArray &salt, const Secrets &secrets)
+{
+    const QSet<QString> withDigest(snapshot.digests.keyBegin(), snapshot.digests.keyEnd());
+    for (QByteArray &file : snapshot.files) {
+        const QSet<QString> placeholders = secretPlaceholdersIn(file) & withDigest;
+        if (placeholders.isEmpty())
+            continue;
+        for (const QByteArray &spelling : passwordSpellings(file, secrets)) {
+            // A placeholder does not include the whitespace around the value.
+            const QByteArray text = spelling.trimmed();
+            const QByteArray digest = sha256Of(salt + text).toLatin1();
+            for (const QString &placeholder : placeholders) {
+                if (snapshot.digests.value(placeholder) == digest)
+                    file.replace(placeholder.toLatin1(), text);
+            }
+        }
+    }
+    return snapshot;
 }
 
 QSet<QString> secretPlaceholdersIn(const QByteArray &file)

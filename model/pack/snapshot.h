@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pack/packsource.h"
+#include "plan/secrets.h"
 
 #include <QMap>
 #include <QSet>
@@ -10,7 +11,7 @@ namespace das {
 /// The file name extension of a snapshot, which is a single-file copy of a node's configuration.
 inline const QString kSnapshotSuffix = u".snapshot"_s;
 
-/// A copy of a node's configuration, parsed from the output of resources/scripts/snapshot.sh.
+/// A copy of a node's configuration, parsed from the output of resources/node/snapshot.sh.
 struct Snapshot final : PackSource {
     /// The host name that the node itself reports.
     QString host;
@@ -26,6 +27,9 @@ struct Snapshot final : PackSource {
     QMap<QString, QByteArray> files;
     /// The paths of the node's jars for which only the name was recorded, not the content.
     QStringList jars;
+    /// The salted SHA-256 digests of masked passwords in hexadecimal, keyed by placeholder. Empty
+    /// unless the script ran with the variable `digest_salt`.
+    QMap<QString, QByteArray> digests;
     /// The unparsed text of the snapshot.
     QByteArray bytes;
 
@@ -44,8 +48,15 @@ bool isSnapshotFile(const QString &path);
 /// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// Returns the password placeholders, such as "__kept_1_2__", in the file content `file`.
-/// snapshot.sh inserts them when it copies a node's files, so that passwords stay on the node.
+/// Returns `snapshot` with each placeholder whose digest matches one of `secrets` replaced by that
+/// password, escaped as in its file. `salt` is the `digest_salt` with which the script ran.
+///
+/// Use the result to find out whether a deployment changes a password. Do not create a bundle from
+/// it, because the node compares a bundle with its fully masked files. `bytes` is left unchanged.
+Snapshot withKnownSecrets(Snapshot snapshot, const QByteArray &salt, const Secrets &secrets);
+
+/// Returns the placeholders, such as "__kept_1_2__", in the file content `file`.
+/// snapshot.sh inserts them when it copies a node's files, in place of all text that may be secret.
 QSet<QString> secretPlaceholdersIn(const QByteArray &file);
 
 } // namespace das

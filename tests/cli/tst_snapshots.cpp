@@ -1,6 +1,8 @@
+#include "change/computechanges.h"
 #include "cli/cli.h"
 #include "document/planedit.h"
 #include "document/secretvalues.h"
+#include "export/snapshotscript.h"
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
@@ -45,6 +47,14 @@ void append(const QString &path, const QByteArray &bytes)
 bool isXml(const QByteArray &part)
 {
     return decodeDocument(DocumentKind::Xml, "<a>" + part + "</a>", {}).has_value();
+}
+
+/// Returns a datasource file with `settings` at a place where a snapshot keeps some values.
+QByteArray inDatasource(const QByteArray &settings)
+{
+    return "<datasources-configuration><datasources><datasource><definition><configuration>" +
+           settings +
+           "</configuration></definition></datasource></datasources></datasources-configuration>";
 }
 
 CliRun shell(const QStringList &arguments, const QString &path = {})
@@ -124,7 +134,8 @@ class TestSnapshots : public QObject {
 
     CliRun applyBundle(const QString &node) const
     {
-        return shell({path(node + u"/das-setup/apply.sh"_s), home(node)});
+        return shell(
+            {path(node + u"/das-setup/node.sh"_s), u"install"_s, u"--no-host-check"_s, home(node)});
     }
 
     void addNodeLike(const QString &peer)
@@ -181,7 +192,8 @@ private slots:
         QTest::addColumn<QString>("file");
         QTest::addColumn<QByteArray>("text");
         const auto row = [](const char *file, const QByteArray &text) {
-            QTest::newRow(text.constData()) << QString::fromLatin1(file) << text;
+            const QByteArray name = QByteArray(file).split('/').last() + ' ' + text.right(150);
+            QTest::newRow(name.constData()) << QString::fromLatin1(file) << text;
         };
         for (const char *text :
              {"<SvnPassword>Qq&amp;Zz</SvnPassword>",
@@ -221,6 +233,103 @@ private slots:
               "until mysql -h db -pQq -P3306 -e 'SELECT 1'; do :; done",
               "mysql -p'Qq Zz' && mkdir -pv a", "curl -s -u a:\"Qq\" b --user c:Zz"})
             row("bin/wso2server.sh", text);
+        for (const char *text :
+             {"<password>Qq</password>", "<!--<password>Qq</password>-->",
+              "<passwordOld>Qq</passwordOld>", "<!-- <password_prod>Qq</password_prod> -->",
+              "<!-- Kennwort: Qq -->", "<!-- senha: Qq -->", "<!-- pw: Qq -->", "<!-- das / Qq -->",
+              "<url>jdbc:sqlserver://db;user=das;password={a;Qq}</url>",
+              "<url>jdbc:db2://db:50000/das:user=das;password=Qq;</url>",
+              "<url>jdbc:oracle:thin:das/\"a Qq\"@db:1521/das</url>",
+              "<url>jdbc:mysql://das:a/Qq@db/das</url>",
+              "<url>jdbc:postgresql://db/das?sslpassword=Qq</url>",
+              "<url>jdbc:mysql://db/das?password1=Qq</url>",
+              "<connectionProperties>user=das;password=Qq</connectionProperties>",
+              "<initSQL>SET ROLE das IDENTIFIED BY Qq</initSQL>",
+              "<dataSourceProps><property name=\"password\">Qq</property></dataSourceProps>"})
+            row("repository/conf/datasources/master-datasources.xml", text);
+        for (const char *text :
+             {"<property><name>fs.s3a.secret.key</name><value>Qq</value></property>",
+              "<property><value>Qq</value><name>fs.s3a.secret.key</name></property>",
+              "<property><name>fs.s3n.awsSecretAccessKey</name><description>ours</"
+              "description><value>Qq</value></property>",
+              "<property><name>fs.azure.account.key.das.blob.core.windows.net</name><value>Qq</"
+              "value></property>",
+              "<property><name>fs.azure.sas.data.das.blob.core.windows.net</"
+              "name><value>sv=2019&amp;sig=Qq</value></property>",
+              "<property><name>hbase.zookeeper.auth</name><value>digest:das:Qq</value></property>"})
+            row("repository/conf/datasources/analytics-datasources.xml", text);
+        for (const char *text :
+             {"<Property name=\"ConnectionPassword\">Qq</Property>",
+              "<Property name=\"java.naming.security.credentials\">Qq</Property>",
+              "<Property name=\"BindPW\">Qq</Property>"})
+            row("repository/conf/user-mgt.xml", text);
+        for (const char *text :
+             {"<parameter name=\"secretKey\">Qq</parameter>",
+              "<parameter name=\"KUBERNETES_API_SERVER_TOKEN\">Qq</parameter>",
+              "<parameter name=\"groupPassword\">Qq</parameter>",
+              "<parameter "
+              "name=\"transport.jms.ConnectionFactory\">amqp://das:Qq@client/carbon</parameter>"})
+            row("repository/conf/axis2/axis2.xml", text);
+        for (const char *text : {"<SvnUrl>https://das:Qq@svn/repo</SvnUrl>", "<Pin>Qq</Pin>",
+                                 "<SymmetricKey>Qq</SymmetricKey>"})
+            row("repository/conf/carbon.xml", text);
+        for (const char *text :
+             {"<Connector keyPass=\"Qq\"/>", "<Connector requiredSecret=\"Qq\"/>"})
+            row("repository/conf/tomcat/catalina-server.xml", text);
+        for (const char *text :
+             {"<property key=\"mail.smtp.password\">Qq</property>",
+              "<property key=\"url\">https://hooks.example.com/services/T0/B0/Qq</property>",
+              "<property key=\"headers\">Authorization: Bearer Qq</property>",
+              "<property key=\"headers\">X-Api-Key:Qq</property>"})
+            row("repository/conf/output-event-adapters.xml", text);
+        for (const char *text :
+             {"spark.authenticate.secret Qq", "spark.executorEnv.AWS_SECRET_ACCESS_KEY Qq",
+              "spark.executor.extraJavaOptions -Ddb.pw=Qq"})
+            row("repository/conf/analytics/spark/spark-defaults.conf", text);
+        for (const char *text :
+             {"export MYSQL_PWD=Qq", "export DB_PW=Qq", "PW=Qq", "export PASSWORD_PROD=Qq",
+              "export ENCRYPTION_KEY=Qq", "    -Dhttp.proxyPassword=Qq \\",
+              "    -Dpassword.db=Qq \\", "    -Dnewrelic.config.license_key=Qq \\",
+              "    -Dappdynamics.agent.accountAccessKey=Qq \\", "sshpass -p Qq scp a b:"})
+            row("bin/wso2server.sh", text);
+        for (const char *text :
+             {"<url>jdbc:mysql://db/das?pin=Qq&amp;useSSL=false&amp;Zz</url>",
+              "<url>jdbc:mysql://db/das?password=a&amp;Qq=Zz</url>",
+              "<url>jdbc:mysql://db/das?password=<!-- -->Qq</url>",
+              "<url><![CDATA[jdbc:mysql://db/das?a=Qq&password=Zz]]></url>",
+              "<url>jdbc:mysql://das:a?b=Qq@db/das</url>",
+              "<url>jdbc:mysql://das:Qq@Zz@db/das</url>",
+              "<url>jdbc:mysql://das:a/Qq@db/das</url>",
+              "<url>jdbc:mysql://address=(host=db)(password=Qq)/das?key=Zz</url>",
+              "<url>jdbc:sqlserver://db;accessToken=Qq;password={a;user=Zz}</url>",
+              "<url>jdbc:db2://db:50000/das:password=Qq;</url>",
+              "<url>jdbc:oracle:thin:das/\"a Qq\"@db:1521/das</url>",
+              "<url>jdbc:oracle:thin:@(DESCRIPTION=(ADDRESS=(HOST=db))(WALLET=Qq))</url>",
+              "<url>jdbc:h2:a;INIT=SET PASSWORD 'Qq'</url>",
+              "<url>https://Qq@svn/repo</url>",
+              "<url>das:Qq@db</url>",
+              "<validationQuery>SET ROLE a IDENTIFIED BY Qq</validationQuery>",
+              "<username>das;password=Qq</username>",
+              "<username>das<old>Qq</old>Zz</username>",
+              "<!-- <username>Qq</username> -->",
+              "<!-- use <Qq> or <a Zz='b'/> -->",
+              "<?note Qq?>",
+              "<password>a<Qq Zz</password>",
+              "<password old='Qq'>Zz</password>",
+              "<property><value>Qq</value><!-- <name>hbase.master</name> "
+              "--><name>a</name></property>"})
+            row("repository/conf/datasources/master-datasources.xml", inDatasource(text));
+        for (const char *text :
+             {"Qq", "# Qq Zz", "#carbon.spark.master Qq Zz",
+              "carbon.spark.master spark://a:Qq@b:7077", "a b\\\ncarbon.spark.master Qq"})
+            row("repository/conf/analytics/spark/spark-defaults.conf", text);
+        for (const char *text : {"cat <<END\nQq\nEND", "OPTS=\"-Da=Qq -Xmx2g -Db=Zz\" # Qq",
+                                 "$JAVACMD -Da='Qq Zz' \\\n Qq -DportOffset=1 \\\n "
+                                 "org.wso2.carbon.bootstrap.Bootstrap Zz # Qq",
+                                 "export COMPONENTS_REPO=/a; PIN=Qq"})
+            row("bin/wso2server.sh", text);
+        row("repository/conf/security/cipher-tool.properties", "# Qq\n#A.Password=Zz\nB=Qq");
+        row("bin/version.txt", "WSO2 Data Analytics Server v3.1.0\nQq");
         row("repository/conf/security/cipher-text.properties",
             "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
     }
@@ -231,7 +340,9 @@ private slots:
         const QString node = home(u"receiver1"_s);
         put(node + kConf + u"analytics/analytics-config.xml"_s, "<a/>");
         put(node + u'/' + file, text);
-        for (const char *awk : {"mawk", "busybox awk"}) {
+        for (const char *awk : {"mawk", "gawk", "busybox awk"}) {
+            if (qstrcmp(awk, "gawk") == 0 && shell({u"-c"_s, u"command -v gawk"_s}).exitCode != 0)
+                continue;
             put(path(u"tools/awk"_s), "#!/bin/sh\nexec " + QByteArray(awk) + " \"$@\"\n");
             QFile::setPermissions(path(u"tools/awk"_s), kPublicFileMode | QFile::ExeOwner);
             const CliRun taken = shell({path(u"snapshot.sh"_s), node}, path(u"tools"_s));
@@ -243,14 +354,16 @@ private slots:
             if (file.endsWith(".xml"_L1) && isXml(text))
                 QVERIFY2(isXml(hidden), hidden.constData());
             put(path(u"hidden"_s), hidden);
-            const CliRun filled =
-                shell({u"-c"_s,
-                       u"LC_ALL=C; export LC_ALL; home=$1 become=; . $0/owner.sh; . $0/secrets.sh;"
-                       "with_secrets fill $2 $3"_s,
-                       test::projectRootFolder() + u"/resources/scripts"_s, node, file,
-                       path(u"hidden"_s)},
-                      path(u"tools"_s));
-            QCOMPARE(filled.out, text);
+            for (const QString &mode : {u"fill"_s, u"again"_s}) {
+                const CliRun filled = shell(
+                    {u"-c"_s,
+                     maskingVariables({}) +
+                         u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
+                     test::projectRootFolder() + u"/resources/node"_s, node, mode, file,
+                     path(u"hidden"_s)},
+                    path(u"tools"_s));
+                QCOMPARE(filled.out, text);
+            }
         }
     }
 
@@ -331,6 +444,8 @@ private slots:
         QVERIFY(!QFile::exists(path(node + u"/repository"_s))); // unzip cannot ruin the home
         const CliRun applied = applyBundle(node);
         QVERIFY2(applied.exitCode == 0, applied.err.constData());
+        // The installation leaves a copy of node.sh, and changes nothing else.
+        QVERIFY(QDir(home(node) + u"/das-setup"_s).removeRecursively());
         QCOMPARE(test::firstDifference(
                      test::withoutModificationTimes(test::snapshotTree(home(node))), expected),
                  u""_s);
@@ -460,7 +575,7 @@ private slots:
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
         const CliRun refused =
             runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
-        QVERIFY2(refused.err.contains("snapshot.sh --with-secrets"), refused.err.constData());
+        QVERIFY2(refused.err.contains("--with-secrets"), refused.err.constData());
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
         bundle(u"indexer3"_s);
         const CliRun applied = applyBundle(u"indexer3"_s);
@@ -628,16 +743,84 @@ private slots:
                     .err.contains("mysql.password is missing"));
     }
 
-    void line_after_a_secret_is_not_hidden()
+    void harmless_url_is_kept_data()
+    {
+        QTest::addColumn<QByteArray>("url");
+        for (const char *url :
+             {"jdbc:mysql://a:3306,b:3306/das?useSSL=false&amp;serverTimezone=Europe/Rome",
+              "jdbc:h2:repository/database/A;DB_CLOSE_ON_EXIT=FALSE;LOCK_TIMEOUT=60000",
+              "jdbc:sqlserver://db\\one;databaseName=das;encrypt=true",
+              "jdbc:sqlserver://db;user=das@db", "jdbc:oracle:thin:@//db:1521/das",
+              "jdbc:oracle:thin:@db:1521:das",
+              "jdbc:oracle:thin:@(DESCRIPTION=(ADDRESS=(PROTOCOL=TCP)(HOST=db)(PORT=1521)))",
+              "jdbc:db2://db:50000/das:currentSchema=A;",
+              "jdbc:postgresql://[::1]/das?sslmode=require"})
+            QTest::newRow(url) << QByteArray(url);
+    }
+    void harmless_url_is_kept()
+    {
+        QFETCH(QByteArray, url);
+        const QString file = kConf + u"datasources/master-datasources.xml"_s;
+        const QByteArray text = inDatasource("<url>" + url + "</url>");
+        put(home(u"a"_s) + kConf + u"analytics/analytics-config.xml"_s, "<a/>");
+        put(home(u"a"_s) + file, text);
+        takeSnapshot(u"a"_s);
+        QCOMPARE(openSnapshot(path(u"a"_s + kSnapshotSuffix)).value().files.value(file.mid(1)),
+                 text);
+    }
+
+    void placeholder_is_not_filled_in_at_a_second_place()
     {
         setUpByHand();
-        const QString node = u"receiver1"_s;
-        append(home(node) + u"/bin/wso2server.sh"_s, "\nDB_PASSWORD=x \\\n  first\n");
-        append(home(node) + kConf + u"analytics/spark/spark-defaults.conf"_s,
-               "\na.password x\\\\\nsecond 1\n");
-        takeSnapshot(node);
-        const QByteArray snapshot = readFile(path(node + kSnapshotSuffix)).value();
-        QVERIFY(snapshot.contains("\n  first\n") && snapshot.contains("\nsecond 1\n"));
+        import();
+        const QString file = u"repository/conf/datasources/master-datasources.xml"_s;
+        const QByteArray masked =
+            openSnapshot(path(u"indexer1"_s + kSnapshotSuffix)).value().files.value(file);
+        put(path(u"edited"_s), masked + secretPlaceholdersIn(masked).values().first().toLatin1());
+        const CliRun filled = shell(
+            {u"-c"_s,
+             maskingVariables({}) +
+                 u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
+             test::projectRootFolder() + u"/resources/node"_s, home(u"indexer1"_s), file,
+             path(u"edited"_s)});
+        QCOMPARE(filled.exitCode, 1);
+        QCOMPARE(filled.out + filled.err, QByteArray());
+    }
+
+    void digests_show_whether_a_password_changes_data()
+    {
+        QTest::addColumn<bool>("usesVault");
+        QTest::newRow("plain") << false;
+        QTest::newRow("Secure Vault") << true;
+    }
+    void digests_show_whether_a_password_changes()
+    {
+        QFETCH(const bool, usesVault);
+        const QString password = u"a<&\\ \u00e4\u20ac>"_s;
+        qputenv(kDatabasePasswordVariable, password.toUtf8());
+        setUpByHand();
+        m_plan.cluster.secureVault = usesVault;
+        save();
+        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        put(path(u"snapshot.sh"_s),
+            "digest_salt=Pepper\n" + readFile(path(u"snapshot.sh"_s)).value());
+        const NodePlan &node = m_plan.nodes.first();
+        takeSnapshot(node.id);
+        const Snapshot snapshot = openSnapshot(path(node.id + kSnapshotSuffix)).value();
+        QVERIFY(!snapshot.bytes.contains("Pepper") && !snapshot.bytes.contains("Svn-Secret"));
+        const auto changesFiles = [&](const QByteArray &salt, const Secrets &secrets) {
+            const auto profile =
+                std::ranges::find(builtInProfiles(), m_plan.product, &ProductProfile::id);
+            return !computeChanges(*profile, m_plan, node, secrets,
+                                   withKnownSecrets(snapshot, salt, secrets))
+                        .value()
+                        .files.isEmpty();
+        };
+        Secrets secrets{{kDatabasePasswordName, password}, {kSvnPasswordName, u"Svn-Secret"_s}};
+        QVERIFY(!changesFiles("Pepper", secrets));
+        QVERIFY(changesFiles("other", secrets));
+        secrets[kSvnPasswordName] = u"other"_s;
+        QVERIFY(changesFiles("Pepper", secrets));
     }
 
     void local_folder_with_the_path_of_a_remote_node_is_refused()
@@ -682,7 +865,7 @@ private slots:
         import();
         bundle(u"receiver1"_s);
         const CliRun run = shell({u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s, path(u"snapshot.sh"_s),
-                                  path(u"receiver1/das-setup/apply.sh"_s)});
+                                  path(u"receiver1/das-setup/node.sh"_s)});
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
     }
 };

@@ -1,0 +1,179 @@
+#include "export/snapshotscript.h"
+
+#include "change/peerfiles.h"
+#include "document/xmlpath.h"
+#include "profile/profilecatalog.h"
+#include "support/shellquote.h"
+
+#include <functional>
+
+namespace das {
+
+namespace {
+
+/// The XML values that model/home, model/pack and model/change read without a rule in a profile.
+constexpr const char *kPlacesReadWithoutRule[]{
+    "/Server/Name",
+    "/UserManager/Realm/UserStoreManager/Property[@name='dataSource']",
+    "/UserManager/Realm/UserStoreManager/Property[@name='url']",
+    "/UserStoreManager/Property[@name='dataSource']",
+    "/UserStoreManager/Property[@name='url']",
+    "/axisconfig/clustering/members/member/hostName",
+    "/axisconfig/clustering/members/member/port",
+    "/datasources-configuration/datasources/datasource/definition/@type",
+    "/datasources-configuration/datasources/datasource/definition/configuration/maxActive",
+    "/datasources-configuration/datasources/datasource/jndiConfig/name",
+    "/wso2registry/dbConfig/dataSource",
+    "/wso2registry/remoteInstance/dbConfig",
+};
+
+/// The parameters of JDBC URLs that contain no secret, in lower case. secrets.sh also keeps boolean
+/// parameters, and numbers such as timeouts and sizes.
+constexpr QLatin1StringView kHarmlessUrlParameters{
+    "address address_list applicationintent applicationname authentication authenticationscheme "
+    "autosave characterencoding charactersetresults charset clientcertificatekeystoretype "
+    "clientcertificatekeystoreurl connect_data connectioncollation connectiontimezone "
+    "currentschema database databasename delay description description_list domain "
+    "enabledtlsprotocols encrypt failover failover_mode gssencmode host hostnameincertificate "
+    "instance instance_name instancename load_balance loadbalancestrategy loggerlevel method mode "
+    "port portnumber preferquerymode protocol responsebuffering retries schema searchpath "
+    "selectmethod server servername serversslcert servertimezone service_name sid source_route ssl "
+    "sslcert sslfactory sslmode sslprotocol sslrootcert stringtype targetservertype tlsversions "
+    "trustcertificatekeystoretype trustcertificatekeystoreurl truststore truststoretype type user "
+    "username zerodatetimebehavior"};
+
+/// Returns the rules that keep the values by which `path` selects its elements.
+QStringList rulesForPredicates(const XmlPath &path)
+{
+    QStringList rules;
+    QString place = u"xml "_s;
+    for (const XmlStep &step : path.steps) {
+        place += u'/' + step.name;
+        for (const XmlPredicate &predicate : step.predicates) {
+            if (predicate.testedPart == XmlPredicate::TestedPart::OwnText)
+                rules.append(u"text "_s + predicate.value);
+            else if (predicate.testedPart == XmlPredicate::TestedPart::Attribute)
+                rules.append(place + u"/@"_s + predicate.name);
+            else
+                rules.append(place + u'/' + predicate.name);
+        }
+    }
+    return rules;
+}
+
+/// Returns `path` in the notation of secrets.sh: "/a/b", "/a/b/@attribute", or "/a/b[key]" for one
+/// entry in a list of named values.
+QString maskingPlace(const XmlPath &path)
+{
+    QString place;
+    for (const XmlStep &step : path.steps)
+        place += u'/' + step.name;
+    if (!path.attribute.isEmpty())
+        return place + u"/@"_s + path.attribute;
+    const bool isValueChild = path.steps.size() > 1 && path.steps.last().name == "value"_L1;
+    const XmlStep &entry = path.steps[path.steps.size() - (isValueChild ? 2 : 1)];
+    if (entry.predicates.isEmpty() || entry.predicates.first().name.isEmpty())
+        return place;
+    return place + u'[' + entry.predicates.first().value + u']';
+}
+
+QStringList rulesForXmlSetting(const EditOp &op)
+{
+    const Result<XmlPath> path = parseXmlPath(op.location);
+    if (!path || path->steps.isEmpty())
+        return {};
+    QStringList rules = rulesForPredicates(*path);
+    if (op.verb == EditVerb::Uncomment)
+        rules.append(u"commented "_s + path->steps.last().name);
+    if (op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren)
+        return rules;
+    if (!op.secret)
+        rules.append(u"xml "_s + maskingPlace(*path));
+    else if (!op.value.isEmpty())
+        rules.append(u"password "_s + maskingPlace(*path));
+    return rules;
+}
+
+QStringList rulesForSetting(DocumentKind kind, const EditOp &op)
+{
+    if (kind == DocumentKind::Xml)
+        return rulesForXmlSetting(op);
+    if (op.secret || op.location.contains("${"_L1))
+        return {};
+    return {(kind == DocumentKind::Shell ? u"shell "_s : u"key "_s) +
+            op.location.section(u' ', -1)};
+}
+
+/// Returns the rules of secrets.sh, one per line. Each consists of a kind and a place.
+QString maskingRules()
+{
+    QStringList rules;
+    for (const ProductProfile &profile : builtInProfiles()) {
+        for (const EditTemplate &setting : profile.settingRules)
+            rules += rulesForSetting(setting.kind, setting.op);
+        for (const QString &path : profile.traits.indexNodeIdPaths)
+            rules.append(u"id "_s + path);
+    }
+    for (const char *place : kPlacesReadWithoutRule) {
+        EditOp op;
+        op.location = QString::fromLatin1(place);
+        rules += rulesForXmlSetting(op);
+    }
+    for (const QString &name : QString(kHarmlessUrlParameters).split(u' '))
+        rules.append(u"parameter "_s + name);
+    rules.removeDuplicates();
+    rules.sort();
+    return rules.join(u'\n');
+}
+
+/// Returns shell patterns for the files that DAS Setup reads or edits in an installation folder.
+QStringList snapshotPaths(const ProductProfile &profile)
+{
+    QStringList paths =
+        QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
+        profile.traits.indexNodeIdPaths;
+    paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
+    paths.append(userStoreFolder(profile) + u"/*.xml"_s);
+    for (const EditTemplate &place : profile.settingRules)
+        paths.append(place.path);
+    return paths;
+}
+
+QStringList keystorePaths(const ProductProfile &profile)
+{
+    return {pathsCopiedFromTemplateNode(profile).filter(u"/security"_s).first() + u"/*.jks"_s};
+}
+
+/// Returns shell patterns for the files of which a snapshot records only the name.
+QStringList listedPaths(const ProductProfile &profile)
+{
+    return {profile.driverFolder + u"/*.jar"_s, profile.osgiBundleFolder + u"/*.jar"_s,
+            profile.configuration + u"/etc/hazelcast.xml"_s,
+            u"*/components/plugins/org.wso2.carbon.core_*"_s};
+}
+
+} // namespace
+
+QString maskingVariables(const QList<ProductProfile> & /*profiles*/)
+{
+    static const QString variables = u"masking_rules="_s + shellQuoted(maskingRules()) + u'\n';
+    return variables;
+}
+
+QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &usualHome)
+{
+    const auto list = [&profiles](QLatin1StringView variable, const auto &pathsOf) -> QString {
+        QStringList paths;
+        for (const ProductProfile &profile : profiles)
+            paths.append(std::invoke(pathsOf, profile));
+        paths.removeDuplicates();
+        return variable + u'=' + shellQuoted(paths.join(u'\n')) + u'\n';
+    };
+    return u"snapshot_usual_home="_s + shellQuoted(usualHome) + u'\n' +
+           list("snapshot_configurations"_L1, &ProductProfile::configuration) +
+           list("snapshot_files"_L1, snapshotPaths) + list("snapshot_listed"_L1, listedPaths) +
+           list("snapshot_folders"_L1, pathsCopiedFromTemplateNode) +
+           list("snapshot_keystores"_L1, keystorePaths);
+}
+
+} // namespace das

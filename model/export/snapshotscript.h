@@ -1,0 +1,19 @@
+#pragma once
+
+#include "profile/productprofile.h"
+
+namespace das {
+
+/// Returns the shell assignments that resources/node/secrets.sh needs. They list the places
+/// whose values may leave a node.
+///
+/// The result covers all built-in profiles, whichever `profiles` are passed. A node masks its files
+/// again when it applies a bundle, and must then get the same text as in the snapshot.
+QString maskingVariables(const QList<ProductProfile> &profiles);
+
+/// Returns the shell assignments that resources/node/snapshot.sh needs to copy a node of any of
+/// `profiles`. `usualHome` is the installation folder to try if no server is found; it may be
+/// empty.
+QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &usualHome);
+
+} // namespace das

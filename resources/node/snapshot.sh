@@ -1,0 +1,166 @@
+# Prints a snapshot, which is a copy of the configuration of a node for DAS Setup. The entry point is run_snapshot.
+
+# Prints "PROCESS FOLDER" for each running Carbon server.
+snapshot_servers() {
+    grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r file; do
+        folder=$({ tr '\0' '\n' <"$file"; } 2>/dev/null | sed -n 's/^-Dcarbon\.home=\(\/.*\)/\1/p' | tail -n 1)
+        file=${file%/cmdline}
+        [ -z "$folder" ] || printf '%s %s\n' "${file##*/}" "${folder%/wso2/analytics}"
+    done
+}
+
+snapshot_deny() {
+    complain "$(id -un) may not read $1: run this as its owner, or with sudo"
+    exit 4
+}
+
+# Sets `home` to $1 and `configuration` to its configuration folder. Fails if $1 contains no analytics server.
+snapshot_enter() {
+    home=$1
+    become=
+    folder=$1
+    until [ -e "$folder" ]; do
+        folder=$(dirname -- "$folder")
+    done
+    [ -x "$folder" ] || snapshot_deny "$folder"
+    [ -d "$home" ] || return 1
+    [ "$(id -u)" != 0 ] || find_owner
+    for configuration in $snapshot_configurations; do
+        sign=$(snapshot_paths "$configuration/analytics/analytics-config.xml") || snapshot_deny "$home/$configuration"
+        [ -z "$sign" ] || return 0
+    done
+    return 1
+}
+
+# Prints the files in the installation folder that match the patterns in $1 or are in a matching folder.
+# Fails if a folder is unreadable.
+snapshot_paths() {
+    # shellcheck disable=SC2016 # the inner shell expands these
+    as_owner sh -c 'cd -- "$0" && for one in $1; do
+        there=./$one
+        until [ -e "$there" ]; do there=${there%/*}; done
+        [ ! -d "$there" ] || { [ -r "$there" ] && [ -x "$there" ]; } || exit 1
+        [ ! -e "$one" ] || find -H "$one" -type f -o -type l || exit 1
+    done' "$home" "$1"
+}
+
+# Prints the files to which the aliases of Secure Vault refer.
+snapshot_aliased_files() {
+    case $configuration in
+    */analytics/conf) server=${configuration%conf} ;;
+    *) server= ;;
+    esac
+    as_owner cat -- "$home/$configuration/security/cipher-tool.properties" 2>/dev/null |
+        sed -n "s|^[^#=:]*[=:] */*\([A-Za-z][A-Za-z0-9/_-]*\.xml\)//.*|$server\1|p"
+}
+
+# Prints "digest PLACEHOLDER SHA256" for each password in the file that a deployment may write. The digest covers
+# `digest_salt` and the password. Both only pass through pipes and built-in commands, so `ps` does not show them.
+snapshot_print_digests() { # PATH
+    case $1 in
+    *-datasources.xml | */carbon.xml | */cipher-text.properties) ;;
+    *) return 0 ;;
+    esac
+    with_secrets passwords "$1" | while IFS= read -r entry; do
+        digest=$(printf '%s%s' "${digest_salt:-}" "${entry#* }" |
+            { sha256sum || shasum -a 256 || openssl dgst -sha256 -r; } 2>/dev/null) || continue
+        printf 'digest %s %s\n' "${entry%% *}" "${digest%% *}"
+    done
+}
+
+# Prints one file of the snapshot. The file is masked unless --with-secrets was given.
+snapshot_print_file() { # PATH
+    as_owner test -f "$home/$1" || return 0
+    as_owner test -r "$home/$1" || snapshot_deny "$home/$1"
+    if [ "$secrets" = sent ]; then
+        size=$(as_owner wc -c "$home/$1")
+        printf 'file %s %s\n' "${size%% *}" "$1"
+        as_owner cat -- "$home/$1" && echo
+    elif [ "$(as_owner cat -- "$home/$1" | tr -d -c '\0' | wc -c)" -eq 0 ]; then # Binary files cannot be masked.
+        text=$(with_secrets hide "$1" && echo .) || refuse "$home/$1: awk failed"
+        printf 'file %s %s\n%s\n' "$(($(printf '%s' "$text" | wc -c) - 1))" "$1" "${text%.}"
+        [ -z "${digest_salt:-}" ] || snapshot_print_digests "$1"
+    fi
+}
+
+# Prints a JKS keystore in hexadecimal, without its private keys and trusted certificates. What remains are the
+# certificates that the server presents to every client.
+snapshot_print_certificates() { # PATH
+    as_owner od -A n -v -t u1 "$home/$1" 2>/dev/null | das_path=$1 awk '
+        function number(size,    value) { for (value = 0; size-- > 0;) value = value * 256 + byte[++at]; return value }
+        function copy(size) { while (size-- > 0 && at < count) out = out sprintf("%02x", byte[++at]) }
+        function part(width, keeps,    size) { size = number(width); if (keeps) { at -= width; copy(width + size) } else at += size }
+        function certificate(keeps) { part(2, keeps); part(4, keeps) }
+        { for (i = 1; i <= NF; i++) byte[++count] = $i }
+        END {
+            if (number(4) != 4277010157 || number(4) != 2) exit
+            for (entries = number(4); entries-- > 0 && at < count;) {
+                is_key = number(4) == 1
+                if (is_key) { out = out "00000001"; keys++ }
+                part(2, is_key)
+                at += 8
+                if (is_key) { part(4, 0); out = out "0000000000000000" "00000000" "00000001" }
+                chain = is_key ? number(4) : 1
+                for (n = 0; n < chain && at < count; n++) certificate(is_key && n == 0)
+            }
+            if (keys) printf "certificates feedfeed00000002%08x%s %s\n", keys, out, ENVIRON["das_path"]
+        }'
+}
+
+snapshot_print() {
+    patterns=$snapshot_files
+    [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
+    { names=$(snapshot_paths "$snapshot_listed") && sent=$(snapshot_paths "$patterns $(snapshot_aliased_files)"); } || snapshot_deny "a folder in $home"
+    printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
+    snapshot_servers | while read -r process folder; do
+        # shellcheck disable=SC3013 # all current shells support -ef
+        [ "$folder" -ef "$home" ] || continue
+        tr '\0' '\n' <"/proc/$process/cmdline" | grep -E -x -e '-Ddisable[A-Za-z]+=(true|false)' | sed 's/^/option /'
+        echo "running yes"
+    done
+    printf '%s\n' "$names" | sed -n 's/^./name &/p'
+    printf '%s\n' "$sent" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
+        snapshot_print_file "$path" </dev/null || exit
+    done || exit
+    [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | grep -v -i truststore | while IFS= read -r path; do
+        snapshot_print_certificates "$path" </dev/null
+    done
+    echo end
+}
+
+# run_snapshot [--with-secrets] [DAS_HOME]: prints a snapshot of DAS_HOME, or of each running server. It changes nothing.
+# With --with-secrets, the snapshot contains all that a new node needs to copy this one, including passwords, keystores and jars.
+# Exit codes: 0 done, 2 refused, 4 permission denied, 5 no server found.
+run_snapshot() {
+    secrets=kept
+    if [ "${1:-}" = --with-secrets ]; then
+        secrets=sent
+        shift
+    fi
+    case $#${1:-} in
+    0) homes=$(snapshot_servers | cut -d ' ' -f 2- | sort -u) ;;
+    1-* | [2-9]*) refuse "Usage: sh $0 [--with-secrets] [DAS_HOME] > NODE.snapshot    (without DAS_HOME: all running servers)" ;;
+    1/*) homes=${1%/} ;;
+    *) homes=$PWD/${1%/} ;;
+    esac
+    found=0
+    while IFS= read -r one; do
+        if [ -n "$one" ] && snapshot_enter "$one"; then
+            snapshot_print </dev/null
+            found=1
+        fi
+    done <<HOMES
+$homes
+HOMES
+    if [ "$found" = 1 ]; then
+        return 0
+    elif [ -n "$snapshot_usual_home" ] && snapshot_enter "$snapshot_usual_home"; then
+        snapshot_print </dev/null
+    elif [ $# = 0 ]; then
+        complain "no analytics server is running: enter its installation folder"
+        exit 5
+    else
+        complain "$1 does not contain an analytics server: enter the folder that contains bin"
+        exit 5
+    fi
+}
