@@ -3,6 +3,7 @@
 #include "change/nodechanges.h"
 #include "export/connections.h"
 #include "export/filesums.h"
+#include "export/nodescript.h"
 #include "export/stagedfolder.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
@@ -40,11 +41,12 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     QByteArray m_hosts;
-    QByteArray m_snapshotScript;
-    FreePorts m_ports;
-    QList<Connection> m_services = servicesOf(m_profile, m_plan);
+    NodeScripts m_scripts;
     FileSums m_sums;
 };
+
+/// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
+QList<BundleFile> installedFilesOf(const NodeChanges &changes);
 
 /// The bundle of a single node.
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,

@@ -2,7 +2,7 @@
 
 #include "export/bundle.h"
 #include "export/nodereadme.h"
-#include "export/nodescripts.h"
+#include "export/nodescript.h"
 #include "support/languages.h"
 #include "support/oneline.h"
 #include "support/shellquote.h"
@@ -44,6 +44,13 @@ QByteArray manifest(const ProductProfile &profile, const NodePlan &node, const N
                            {u"node"_s, node.id},
                            {u"files"_s, files}};
     return QJsonDocument(root).toJson(QJsonDocument::Indented);
+}
+
+/// A whole pack contains its files already, so its script has none to install.
+NodeChanges withoutFiles(NodeChanges changes)
+{
+    changes.files.clear();
+    return changes;
 }
 
 } // namespace
@@ -116,12 +123,21 @@ QString logFile(const ProductProfile &profile)
     return (folder.isEmpty() ? QString() : folder + u'/') + u"repository/logs/wso2carbon.log"_s;
 }
 
+QList<BundleFile> installedFilesOf(const NodeChanges &changes)
+{
+    // Files with placeholders would ruin an installation folder if they were unzipped into it.
+    const QString folder = changes.unchangedFiles ? u"das-setup/files/"_s : QString();
+    QList<BundleFile> files;
+    for (const FileChange &file : changes.files)
+        files.append({folder + file.path, file.after, file.mode});
+    return files;
+}
+
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
       m_hosts(hostsLines(plan)),
-      m_snapshotScript(snapshotScript({profile})),
-      m_ports(plan, &profile)
+      m_scripts(profile, plan)
 {
 }
 
@@ -129,33 +145,16 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
                                   const std::optional<QString> &topFolder)
 {
     const EnglishTextScope english;
-    QList<BundleFile> files;
-    // Unzipped into the home, files without their secrets would ruin it.
-    const QString folder = changes.unchangedFiles ? u"das-setup/files/"_s : QString();
-    for (const FileChange &file : changes.files)
-        files.append({folder + file.path, file.after, file.mode});
+    QList<BundleFile> files = installedFilesOf(changes);
     files += {
         {u"das-setup/README.md"_s,
          nodeReadme(m_profile, m_plan, node, changes, m_hosts, topFolder).toUtf8()},
         {u"das-setup/manifest.json"_s, manifest(m_profile, node, changes, m_sums)},
         {u"das-setup/hosts"_s, m_hosts},
-        {u"das-setup/check.sh"_s, checkScript(m_profile, m_plan, m_ports, m_services, node),
-         kScriptMode},
-        {u"das-setup/start.sh"_s,
-         startScript(m_profile, m_plan, node, changes.launcherHasRoleFlags), kScriptMode},
-        {u"das-setup/service.sh"_s, serviceScript(m_profile, node, changes.launcherHasRoleFlags),
+        {kNodeScriptPath,
+         m_scripts.scriptFor(node, topFolder ? withoutFiles(changes) : changes, m_sums),
          kScriptMode},
     };
-    if (!topFolder)
-        files += {
-            {folder + u"das-setup/apply.sh"_s,
-             applyScript(m_profile, m_plan, node, changes, m_sums), kScriptMode},
-            {u"das-setup/rollback.sh"_s, rollbackScript(m_profile, node), kScriptMode},
-            {u"das-setup/snapshot.sh"_s, m_snapshotScript, kScriptMode},
-        };
-    if (changes.unchangedFiles)
-        files.append(
-            {u"das-setup/apply.sh"_s, fillScript(m_profile, node, changes, m_sums), kScriptMode});
     return files;
 }
 

@@ -15,7 +15,7 @@ QByteArray hostsLines(const ClusterPlan &plan);
 /// Where the home of a node is: as planned, or a word to fill in; one word of a shell.
 QString shellHome(const NodePlan &node);
 
-/// What systemd calls the server of a node, once service.sh has told it.
+/// Returns the name of the systemd service that `node.sh service` creates for the node.
 QString serviceName(const NodePlan &node);
 
 /// Text that Markdown shows as it is, in a line or in a cell of a table.

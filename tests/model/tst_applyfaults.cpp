@@ -59,8 +59,8 @@ private:
 
 } // namespace
 
-/// apply.sh and rollback.sh through what happens to machines: a home is wholly old or wholly new,
-/// and what the scripts say is so.
+/// Runs "node.sh install" and "node.sh undo" with full disks, kills and power cuts. The
+/// installation folder must be entirely old or entirely new afterwards, as the script reports.
 class TestApplyFaults : public QObject {
     Q_OBJECT
 
@@ -87,15 +87,15 @@ private slots:
             for (qint64 left = storage.bytesAvailable() - room * kKiB; left > 0; left -= 4 * kKiB)
                 filler.write(block);
             filler.close();
-            const ScriptRun run = m->run(kShell, u"apply.sh"_s);
+            const ScriptRun run = m->run(kShell, u"install"_s);
             check(run, m_new, m_old);
             if (run.exitCode == 0) {
                 ++applied;
-                check(m->run(kShell, u"rollback.sh"_s), m_old, m_new);
+                check(m->run(kShell, u"undo"_s), m_old, m_new);
             }
             QVERIFY(filler.remove());
             if (!isAs(m_old))
-                check(m->run(kShell, u"rollback.sh"_s), m_old, m_new);
+                check(m->run(kShell, u"undo"_s), m_old, m_new);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 KiB free"_s.arg(room)));
             forgetBackups();
         }
@@ -106,23 +106,23 @@ private slots:
     {
         use(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath());
         const auto kill = u"kill -9 0"_s; // the whole group
-        for (int point = 1; isCut(u"apply.sh"_s, point, kill); ++point) {
-            check(m->run(kShell, u"rollback.sh"_s), m_old, m_old);
+        for (int point = 1; isCut(u"install"_s, point, kill); ++point) {
+            check(m->run(kShell, u"undo"_s), m_old, m_old);
             forgetBackups(); // the same commands again
-            if (!isCut(u"apply.sh"_s, point, kill))
+            if (!isCut(u"install"_s, point, kill))
                 break; // this run had fewer commands, and came to its end
-            check(m->run(kShell, u"apply.sh"_s), m_new, m_new);
-            check(m->run(kShell, u"rollback.sh"_s), m_old, m_old);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"apply.sh, %1"_s.arg(point)));
+            check(m->run(kShell, u"install"_s), m_new, m_new);
+            check(m->run(kShell, u"undo"_s), m_old, m_old);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(point)));
             forgetBackups();
         }
         QVERIFY(isAs(m_new));
         int point = 1;
-        for (; isCut(u"rollback.sh"_s, point, kill); ++point) {
-            check(m->run(kShell, u"rollback.sh"_s), m_old, m_old);
+        for (; isCut(u"undo"_s, point, kill); ++point) {
+            check(m->run(kShell, u"undo"_s), m_old, m_old);
             forgetBackups();
-            check(m->run(kShell, u"apply.sh"_s), m_new, m_new);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"rollback.sh, %1"_s.arg(point)));
+            check(m->run(kShell, u"install"_s), m_new, m_new);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"undo, %1"_s.arg(point)));
         }
         QVERIFY(isAs(m_old));
         QVERIFY2(point > 15, qPrintable(u"only %1 commands were counted"_s.arg(point)));
@@ -134,10 +134,10 @@ private slots:
         use(disk.folder());
         const QString copy = m_folder.filePath(u"copy.cut"_s);
         const QString cut = copyOf(disk.file(), copy) + u"; kill -9 0"_s;
-        for (int point = 1; isCut(u"apply.sh"_s, point, cut); point += 3) {
+        for (int point = 1; isCut(u"install"_s, point, cut); point += 3) {
             checkCopy(copy, m_old);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"apply.sh, %1"_s.arg(point)));
-            check(m->run(kShell, u"rollback.sh"_s), m_old, m_old);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(point)));
+            check(m->run(kShell, u"undo"_s), m_old, m_old);
             forgetBackups();
         }
     }
@@ -146,7 +146,7 @@ private slots:
     {
         const Image disk(m_folder.filePath(u"later"_s));
         use(disk.folder());
-        check(m->run(kShell, u"apply.sh"_s), m_new, m_new);
+        check(m->run(kShell, u"install"_s), m_new, m_new);
         const QString copy = m_folder.filePath(u"copy.later"_s);
         for (int seconds = 0; seconds <= 40; seconds += 8) {
             QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, copyOf(disk.file(), copy)}), 0);
@@ -160,13 +160,13 @@ private slots:
     void concurrent_runs_complete_or_are_refused()
     {
         use(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath());
-        const QString both = u"dash \"$1\" \"$2\" >\"$3/1\" 2>&1 & dash \"$1\" \"$2\" >\"$3/2\" "
+        const QString both = u"dash \"$1\" install --no-host-check \"$2\" >\"$3/1\" 2>&1 & dash "
+                             u"\"$1\" install --no-host-check \"$2\" >\"$3/2\" "
                              "2>&1; a=$?; wait $!; echo $a $?"_s;
         for (int pair = 0; pair < 50; ++pair) {
             const QList<QByteArray> codes =
                 test::runProgram(u"dash"_s,
-                                 {u"-c"_s, both, u"-"_s, m->bundle + u"/das-setup/apply.sh"_s,
-                                  m->home, m_folder.path()})
+                                 {u"-c"_s, both, u"-"_s, m->script(), m->home, m_folder.path()})
                     .simplified()
                     .split(' ');
             QCOMPARE(codes.size(), 2);
@@ -174,7 +174,7 @@ private slots:
             for (const QByteArray &code : codes)
                 QVERIFY2(code == "0" || code == "2", code.constData());
             QVERIFY(isAs(codes.contains("0") ? m_new : m_old));
-            check(m->run(kShell, u"rollback.sh"_s), m_old, m_old);
+            check(m->run(kShell, u"undo"_s), m_old, m_old);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"pair %1"_s.arg(pair)));
             forgetBackups();
         }
@@ -195,23 +195,27 @@ private:
     {
         m = std::make_unique<BundleScriptFixture>(place, 0); // whose scripts run in one process
         m_old = tree(m->home);
-        QCOMPARE(m->run(kShell, u"apply.sh"_s).exitCode, 0);
+        QCOMPARE(m->run(kShell, u"install"_s).exitCode, 0);
         m_new = tree(m->home);
         QVERIFY(!isAs(m_old));
-        check(m->run(kShell, u"rollback.sh"_s), m_old, {});
+        check(m->run(kShell, u"undo"_s), m_old, {});
         forgetBackups();
         makeTools();
     }
 
     static FolderSnapshot tree(const QString &home)
     {
-        return test::withoutModificationTimes(test::snapshotTree(home));
+        return BundleScriptFixture::productFilesIn(home);
     }
     bool isAs(const FolderSnapshot &expected) const
     {
         return test::firstDifference(tree(m->home), expected).isEmpty();
     }
-    void forgetBackups() const { QDir(m->home + u"/das-setup-backup"_s).removeRecursively(); }
+    void forgetBackups() const
+    {
+        QDir(m->home + u"/das-setup-backup"_s).removeRecursively();
+        QDir(m->home + u"/das-setup"_s).removeRecursively();
+    }
 
     /// A run that succeeded left `done`; another one said so and left `before`.
     void check(const ScriptRun &run, const FolderSnapshot &done, const FolderSnapshot &before) const
@@ -230,37 +234,35 @@ private:
         const Image disk(m_folder.filePath(u"found"_s), copy);
         QVERIFY(disk.isMounted());
         const QString home = disk.folder() + m->home.mid(QFileInfo(m->folder.path()).path().size());
-        const auto run = [&](const QString &script) {
+        const auto run = [&](const QString &command) {
             QProcess process;
             process.setProcessChannelMode(QProcess::MergedChannels);
-            process.start(kShell.first(), {m->bundle + u"/das-setup/"_s + script, home});
+            process.start(kShell.first(), {m->script(), command, home});
             process.waitForFinished();
             QVERIFY2(process.exitCode() == 0, process.readAll().constData());
         };
         if (expected == m_new)
             QCOMPARE(test::firstDifference(tree(home), m_new), QString());
-        run(u"rollback.sh"_s);
+        run(u"undo"_s);
         QCOMPARE(test::firstDifference(tree(home), m_old), QString());
     }
 
     /// Whether the script was ended by `deed` before its command number `point`; `m` is then as it
     /// was left.
-    bool isCut(const QString &script, int point, const QString &action) const
+    bool isCut(const QString &command, int point, const QString &action) const
     {
         BundleScriptFixture::createFile(m->folder.filePath(u"count"_s),
                                         QByteArray::number(point) + '\n');
         BundleScriptFixture::createFile(m->folder.filePath(u"deed"_s), action.toUtf8() + '\n');
         const ScriptRun run =
-            m->run(kShell, script, {}, m->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
+            m->run(kShell, command, {}, m->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
         return run.exitCode == -1;
     }
 
     /// Every program that the scripts may call, behind a script that counts.
     void makeTools() const
     {
-        const QString text = QString::fromUtf8(
-            readFile(m->bundle + u"/das-setup/apply.sh"_s).value_or(QByteArray()) +
-            readFile(m->bundle + u"/das-setup/rollback.sh"_s).value_or(QByteArray()));
+        const QString text = QString::fromUtf8(readFile(m->script()).value_or(QByteArray()));
         static const QRegularExpression word(u"\\b[a-z][a-z0-9]+\\b"_s);
         const QString counting =
             u"#!/bin/dash\nread -r n <'%1/count'\necho $((n - 1)) >'%1/count'\n"

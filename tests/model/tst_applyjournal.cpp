@@ -25,7 +25,7 @@ std::function<void()> asUser(unsigned user)
 
 } // namespace
 
-/// What apply.sh leaves in das-setup-backup, and what the next run makes of it.
+/// What node.sh leaves in das-setup-backup, and what the next run makes of it.
 class TestApplyJournal : public QObject {
     Q_OBJECT
 
@@ -46,33 +46,33 @@ private slots:
 
     void second_bundle_applies_over_the_first_and_each_can_be_rolled_back()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         const FolderSnapshot first = tree();
         changePlan();
-        const ScriptRun second = apply();
+        const ScriptRun second = install();
         QVERIFY2(second.exitCode == 0, qPrintable(second.output));
         // The launcher, which the second bundle does not speak of, is stock again; the jar stays.
         FolderSnapshot expected = first;
         expected[m->config].content = "changed again\n";
         expected[m->launcher] = m_stock[m->launcher];
         QCOMPARE(test::firstDifference(tree(), expected), QString());
-        QVERIFY(apply().output.contains(u"is up to date"_s));
-        QCOMPARE(rollback().exitCode, 0);
+        QVERIFY(install().output.contains(u"is up to date"_s));
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(test::firstDifference(tree(), first), QString());
-        QCOMPARE(rollback().exitCode, 0);
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(test::firstDifference(tree(), m_stock), QString());
-        QVERIFY(rollback().output.contains(u"no backup to restore"_s));
+        QVERIFY(undo().output.contains(u"no backup to restore"_s));
     }
 
     void second_bundle_refuses_to_overwrite_edited_files()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         for (const QString &path : {m->config, m->launcher}) {
             changePlan();
             const QByteArray written = readFile(m->home + u'/' + path).value();
             BundleScriptFixture::createFile(m->home + u'/' + path, "by hand");
             const FolderSnapshot before = tree();
-            const ScriptRun refused = apply();
+            const ScriptRun refused = install();
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.output.contains(path + u" is neither"_s), qPrintable(refused.output));
             QCOMPARE(test::firstDifference(tree(), before), QString());
@@ -82,32 +82,35 @@ private slots:
 
     void damaged_backup_copy_is_not_restored()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         const FolderSnapshot before = tree();
         BundleScriptFixture::createFile(newestWrite() + u"/files/"_s + m->launcher, {});
-        const ScriptRun refused = rollback();
+        const ScriptRun refused = undo();
         QCOMPARE(refused.exitCode, 3);
         QVERIFY2(refused.output.contains(m->launcher + u" is damaged"_s) &&
                      refused.output.contains(u"were restored"_s),
                  qPrintable(refused.output));
         QCOMPARE(test::firstDifference(tree(), before), QString());
         BundleScriptFixture::createFile(newestWrite() + u"/list"_s, {});
-        QVERIFY(rollback().output.contains(u"its list is empty"_s));
+        QVERIFY(undo().output.contains(u"its list is empty"_s));
     }
 
     void lock_refuses_a_second_run_unless_its_owner_has_exited()
     {
+        QCOMPARE(install().exitCode, 0);
+        const FolderSnapshot before = tree();
+        changePlan();
         const QString lock = m->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
         BundleScriptFixture::createFile(lock + QString::number(::getpid()) + host, {});
         m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        for (const QString &script : {u"apply.sh"_s, u"rollback.sh"_s}) {
-            const ScriptRun refused = run(script);
+        for (const QString &command : {u"install"_s, u"undo"_s}) {
+            const ScriptRun refused = run(command);
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.output.contains(u"process %1 on"_s.arg(::getpid())),
                      qPrintable(refused.output));
         }
-        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(tree(), before), QString());
 
         QProcess gone;
         gone.start(u"true"_s, QStringList());
@@ -117,36 +120,36 @@ private slots:
         QVERIFY(QDir(lock).removeRecursively());
         BundleScriptFixture::createFile(lock + QString::number(process) + host, {});
         m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QVERIFY(!QFileInfo::exists(lock));
     }
 
-    void closed_output_pipe_does_not_interrupt_apply()
+    void closed_output_pipe_does_not_interrupt_install()
     {
         QFETCH_GLOBAL(QStringList, shell);
         QProcess pipe;
         pipe.start(u"bash"_s,
                    QStringList{u"-c"_s, u"\"$@\" | true; exit ${PIPESTATUS[0]}"_s, u"-"_s} + shell +
-                       QStringList{m->bundle + u"/das-setup/apply.sh"_s, m->home});
+                       m->arguments(u"install"_s));
         QVERIFY(pipe.waitForFinished());
         QCOMPARE(pipe.exitCode(), 0);
-        QVERIFY(apply().output.contains(u"is up to date"_s));
-        QCOMPARE(rollback().exitCode, 0);
+        QVERIFY(install().output.contains(u"is up to date"_s));
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(test::firstDifference(tree(), m_stock), QString());
     }
 
     void owner_can_roll_back_what_root_applied()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         const ScriptRun back =
-            run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
+            run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         QCOMPARE(test::firstDifference(tree(), m_stock), QString());
         // As earlier versions left it.
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m->home + u"/das-setup-backup"_s), 0, 0), 0);
         const ScriptRun refused =
-            run(u"rollback.sh"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
+            run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(u"cannot be read"_s) ||
                      refused.output.contains(u"Check disk space"_s),
@@ -156,11 +159,10 @@ private slots:
     void user_other_than_the_owner_is_refused()
     {
         QCOMPARE(::chmod(qPrintable(m->home), 0777), 0);
-        for (const QString &script : {u"apply.sh"_s, u"rollback.sh"_s}) {
-            const ScriptRun refused = run(script, {}, asUser(kSomebodyElse));
+        for (const QString &command : {u"install"_s, u"undo"_s}) {
+            const ScriptRun refused = run(command, {}, asUser(kSomebodyElse));
             QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.output.contains(u"belongs to user 1234"_s),
-                     qPrintable(refused.output));
+            QVERIFY2(refused.output.contains(u"belongs to 1234"_s), qPrintable(refused.output));
         }
         QVERIFY(!QFileInfo::exists(m->home + u"/das-setup-backup"_s));
     }
@@ -170,18 +172,18 @@ private slots:
         m->changes.files.first().mode = 0600;
         m->regenerateBundle();
         BundleScriptFixture::createFile(m->home + u'/' + m->config, "changed\n", 0644);
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QCOMPARE(tree()[m->config].mode & 0777U, 0600U);
     }
 
     void backup_in_the_first_format_is_restored()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         const QString made = newestWrite();
         QVERIFY(QDir(made + u"/written"_s).removeRecursively());
         QVERIFY(QFile::remove(made + u"/folders"_s));
         QVERIFY(QDir().rename(made, m->home + u"/das-setup-backup/20261122T101500Z-1"_s));
-        const ScriptRun back = rollback();
+        const ScriptRun back = undo();
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         FolderSnapshot expected = m_stock;
         keepFolders(expected); // which it did not note
@@ -189,18 +191,15 @@ private slots:
     }
 
 private:
-    ScriptRun run(const QString &script, const QStringList &options = {},
+    ScriptRun run(const QString &command, const QStringList &options = {},
                   const std::function<void()> &prepare = {}) const
     {
         QFETCH_GLOBAL(QStringList, shell);
-        return m->run(shell, script, options, {}, prepare);
+        return m->run(shell, command, options, {}, prepare);
     }
-    ScriptRun apply() const { return run(u"apply.sh"_s); }
-    ScriptRun rollback() const { return run(u"rollback.sh"_s); }
-    FolderSnapshot tree() const
-    {
-        return test::withoutModificationTimes(test::snapshotTree(m->home));
-    }
+    ScriptRun install() const { return run(u"install"_s); }
+    ScriptRun undo() const { return run(u"undo"_s); }
+    FolderSnapshot tree() const { return BundleScriptFixture::productFilesIn(m->home); }
 
     void changePlan() const
     {

@@ -1,5 +1,4 @@
 #include "apply/restorehomes.h"
-#include "export/nodescripts.h"
 #include "plan/sparklinks.h"
 #include "support/bundlescriptfixture.h"
 #include "support/resultmacros.h"
@@ -64,17 +63,14 @@ class TestApplyScript : public QObject {
 
     std::unique_ptr<BundleScriptFixture> m;
 
-    ScriptRun run(const QString &script, const QStringList &options = {},
+    ScriptRun run(const QString &command, const QStringList &options = {},
                   const QString &path = {}) const
     {
         QFETCH(QStringList, shell);
-        return m->run(shell, script, options, path);
+        return m->run(shell, command, options, path);
     }
-    ScriptRun apply() const { return run(u"apply.sh"_s); }
-    ScriptRun rollback(const QStringList &options = {}) const
-    {
-        return run(u"rollback.sh"_s, options);
-    }
+    ScriptRun install() const { return run(u"install"_s); }
+    ScriptRun undo(const QStringList &options = {}) const { return run(u"undo"_s, options); }
 
     /// Adds an analyzer on another host to the plan, and creates the bundle again.
     void addAnalyzer(const QString &home)
@@ -91,6 +87,7 @@ class TestApplyScript : public QObject {
     {
         QTest::addColumn<QStringList>("shell");
         QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
+        QTest::newRow("bash") << QStringList{u"/bin/bash"_s, u"--posix"_s};
         QTest::newRow("busybox sh") << QStringList{u"busybox"_s, u"sh"_s};
     }
 
@@ -100,7 +97,7 @@ private slots:
     void files_are_installed_with_their_modes_and_owner_data() { shells(); }
     void files_are_installed_with_their_modes_and_owner()
     {
-        const ScriptRun applied = apply();
+        const ScriptRun applied = install();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0640U);
@@ -110,15 +107,15 @@ private slots:
         QCOMPARE(modeOf(m->home + u'/' + m->jar), 0644U);
         QCOMPARE(ownerOf(m->home + u'/' + m->jar), BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(modeOf(m->home + u"/das-setup-backup"_s), 0700U);
-        QVERIFY(snapshot(m->home).filter(u"das-setup-new"_s).isEmpty());
+        QVERIFY(test::snapshotTree(m->home).keys().filter(u"das-setup-new"_s).isEmpty());
     }
 
     void second_run_has_nothing_to_do_data() { shells(); }
     void second_run_has_nothing_to_do()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         const QStringList before = snapshot(m->home);
-        const ScriptRun second = apply();
+        const ScriptRun second = install();
         QCOMPARE(second.exitCode, 0);
         QVERIFY2(second.output.contains(u"is up to date"_s), qPrintable(second.output));
         QCOMPARE(snapshot(m->home), before);
@@ -131,9 +128,9 @@ private slots:
             m->changes.files.first().before = before;
             m->changes.files.first().after = after;
             m->regenerateBundle();
-            return apply().exitCode;
+            return install().exitCode;
         };
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited\n");
         QCOMPARE(applied("edited\n", "edited, changed\n"), 0);
         QCOMPARE(applied("stock\n", "changed again\n"), 2);
@@ -143,24 +140,24 @@ private slots:
     void check_reports_pending_work_and_changes_nothing_data() { shells(); }
     void check_reports_pending_work_and_changes_nothing()
     {
-        const auto check = [this](const QString &script, int expected) {
+        const auto check = [this](const QString &command, int expected) {
             const QStringList before = snapshot(m->home);
-            const ScriptRun checked = run(script, {u"--check"_s});
+            const ScriptRun checked = run(command, {u"--check"_s});
             QVERIFY2(checked.exitCode == expected, qPrintable(checked.output));
             QCOMPARE(snapshot(m->home), before);
         };
-        check(u"rollback.sh"_s, 0);
-        check(u"apply.sh"_s, 1);
-        QCOMPARE(apply().exitCode, 0);
-        check(u"apply.sh"_s, 0);
-        check(u"rollback.sh"_s, 1);
+        check(u"undo"_s, 0);
+        check(u"install"_s, 1);
+        QCOMPARE(install().exitCode, 0);
+        check(u"install"_s, 0);
+        check(u"undo"_s, 1);
         BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited");
-        check(u"apply.sh"_s, 2);
-        check(u"rollback.sh"_s, 2);
+        check(u"install"_s, 2);
+        check(u"undo"_s, 2);
     }
 
-    void rollback_restores_bytes_and_modes_data() { shells(); }
-    void rollback_restores_bytes_and_modes()
+    void undo_restores_bytes_and_modes_data() { shells(); }
+    void undo_restores_bytes_and_modes()
     {
         const auto withoutBackups = [this] {
             QStringList files;
@@ -171,30 +168,30 @@ private slots:
             return files;
         };
         const QStringList before = withoutBackups();
-        QCOMPARE(apply().exitCode, 0);
-        const ScriptRun back = rollback();
+        QCOMPARE(install().exitCode, 0);
+        const ScriptRun back = undo();
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         QCOMPARE(withoutBackups(), before);
         QVERIFY(!QFileInfo::exists(m->home + u'/' + m->jar));
         QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kInstallationOwnerUid);
-        const ScriptRun again = rollback();
+        const ScriptRun again = undo();
         QCOMPARE(again.exitCode, 0);
         QVERIFY2(again.output.contains(u"no backup to restore"_s), qPrintable(again.output));
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
     }
 
-    void missing_folder_is_created_for_a_new_file_and_removed_on_rollback_data() { shells(); }
-    void missing_folder_is_created_for_a_new_file_and_removed_on_rollback()
+    void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data() { shells(); }
+    void missing_folder_is_created_for_a_new_file_and_removed_on_undo()
     {
         QFETCH(QStringList, shell);
         m->changes.files.append({u"lib/driver.jar"_s, {}, "jar", 0644, true, true, {}});
         m->regenerateBundle();
         const QStringList inTime{u"timeout"_s, u"-s"_s, u"KILL"_s, u"30"_s};
-        const ScriptRun applied = m->run(inTime + shell, u"apply.sh"_s);
+        const ScriptRun applied = m->run(inTime + shell, u"install"_s);
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         QCOMPARE(bytesOf(m->home + u"/lib/driver.jar"_s), QByteArray("jar"));
-        QCOMPARE(rollback().exitCode, 0);
+        QCOMPARE(undo().exitCode, 0);
         QVERIFY(!QFileInfo::exists(m->home + u"/lib"_s));
     }
 
@@ -204,10 +201,10 @@ private slots:
         m->changes.files.first().mode = 0600;
         m->regenerateBundle();
         QVERIFY(QFile::setPermissions(m->home + u'/' + m->config, kPublicFileMode));
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0600U);
         QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
-        QCOMPARE(rollback().exitCode, 0);
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0644U);
     }
 
@@ -245,7 +242,7 @@ private slots:
         BundleScriptFixture::createFile(file, bytes);
         m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         const QStringList before = snapshot(m->home);
-        const ScriptRun refused = apply();
+        const ScriptRun refused = install();
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(part), qPrintable(refused.output));
         QCOMPARE(snapshot(m->home), before);
@@ -256,7 +253,7 @@ private slots:
     {
         BundleScriptFixture::createFile(m->home + u"/bin/version.txt"_s,
                                         "${product.name} v${product.version}\n");
-        const ScriptRun applied = apply();
+        const ScriptRun applied = install();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
     }
 
@@ -265,25 +262,25 @@ private slots:
     {
         for (const QString &home : {QString(), m->home + u"/bin"_s}) {
             m->home = home;
-            const ScriptRun refused = apply();
+            const ScriptRun refused = install();
             QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.output.contains(u"Usage"_s) ||
+            QVERIFY2(refused.output.contains(u"enter the installation folder"_s) ||
                          refused.output.contains(u"bin/version.txt is missing"_s),
                      qPrintable(refused.output));
         }
     }
 
-    void rollback_of_an_edited_file_needs_force_data() { shells(); }
-    void rollback_of_an_edited_file_needs_force()
+    void undo_of_an_edited_file_needs_force_data() { shells(); }
+    void undo_of_an_edited_file_needs_force()
     {
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited");
         const QStringList before = snapshot(m->home);
-        const ScriptRun refused = rollback();
+        const ScriptRun refused = undo();
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(m->config), qPrintable(refused.output));
         QCOMPARE(snapshot(m->home), before);
-        const ScriptRun forced = rollback({u"--force"_s});
+        const ScriptRun forced = undo({u"--force"_s});
         QVERIFY2(forced.exitCode == 0, qPrintable(forced.output));
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("stock\n"));
         QCOMPARE(snapshot(m->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
@@ -303,8 +300,7 @@ private slots:
             "#!/bin/sh\nfor a; do case $a in *.jar) exit 1;; esac; done\nexec /bin/mv \"$@\"\n",
             0755);
         const QStringList before = snapshot(m->home);
-        const ScriptRun failed =
-            run(u"apply.sh"_s, {}, tools + u':' + qEnvironmentVariable("PATH"));
+        const ScriptRun failed = run(u"install"_s, {}, tools + u':' + qEnvironmentVariable("PATH"));
         QCOMPARE(failed.exitCode, 3);
         QVERIFY2(failed.output.contains(u"were restored"_s), qPrintable(failed.output));
         QCOMPARE(snapshot(m->home), before);
@@ -316,15 +312,15 @@ private slots:
         const QString link = m->folder.filePath(u"das's link"_s);
         m->plan.spark.symbolicLink = link;
         m->regenerateBundle();
-        const ScriptRun applied = apply();
+        const ScriptRun applied = install();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
-        QVERIFY(apply().output.contains(u"is up to date"_s));
-        QCOMPARE(rollback().exitCode, 0);
+        QVERIFY(install().output.contains(u"is up to date"_s));
+        QCOMPARE(undo().exitCode, 0);
         QVERIFY(!QFileInfo(link).isSymLink());
         BundleScriptFixture::createFile(link, "something else");
         const QStringList before = snapshot(m->home);
-        const ScriptRun refused = apply();
+        const ScriptRun refused = install();
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(link), qPrintable(refused.output));
         QCOMPARE(snapshot(m->home), before);
@@ -333,26 +329,26 @@ private slots:
     void undo_recreates_a_link_that_the_backup_removed_data() { shells(); }
     void undo_recreates_a_link_that_the_backup_removed()
     {
-        QCOMPARE(apply().exitCode, 0); // Without an older deployment, undo removes the link.
+        QCOMPARE(install().exitCode, 0); // Without an older deployment, undo removes the link.
         QCOMPARE(
             ::chown(qPrintable(m->folder.path()), BundleScriptFixture::kInstallationOwnerUid, 0),
             0);
         const QString link = m->folder.filePath(u"link"_s);
         m->plan.spark.symbolicLink = link;
         m->regenerateBundle();
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QVERIFY(recordLinkAsRemoved(m->home, link));
-        QCOMPARE(rollback().exitCode, 0);
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
         QVERIFY(QFile::remove(link));
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QVERIFY(recordLinkAsRemoved(m->home, link));
         QVERIFY_OK(restoreHomes({m->home}, EditedFilePolicy::Refuse));
         QVERIFY(QFileInfo(link).isSymLink());
     }
 
-    void rollback_does_not_write_into_a_foreign_symbolic_link_data() { shells(); }
-    void rollback_does_not_write_into_a_foreign_symbolic_link()
+    void undo_does_not_write_into_a_foreign_symbolic_link_data() { shells(); }
+    void undo_does_not_write_into_a_foreign_symbolic_link()
     {
         QCOMPARE(
             ::chown(qPrintable(m->folder.path()), BundleScriptFixture::kInstallationOwnerUid, 0),
@@ -361,10 +357,10 @@ private slots:
         const QString others = m->folder.filePath(u"others"_s);
         m->plan.spark.symbolicLink = link;
         m->regenerateBundle();
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QVERIFY(recordLinkAsRemoved(m->home, link));
         QVERIFY(QDir().mkpath(others) && QFile::link(others, link));
-        const ScriptRun failed = rollback();
+        const ScriptRun failed = undo();
         QCOMPARE(failed.exitCode, 3);
         QVERIFY2(failed.output.contains(link), qPrintable(failed.output));
         QVERIFY(QDir(others).isEmpty());
@@ -382,7 +378,7 @@ private slots:
         const ScriptRun refused =
             m->run({u"setpriv"_s, u"--reuid="_s + owner, u"--regid="_s + owner, u"--clear-groups"_s,
                     u"/bin/dash"_s},
-                   u"apply.sh"_s);
+                   u"install"_s);
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(u"run as root first: "_s) && refused.output.contains(link),
                  qPrintable(refused.output));
@@ -406,27 +402,27 @@ private slots:
         for (const QString &folder : {place, QString(place + u"/empty"_s)})
             QCOMPARE(::chown(qPrintable(folder), creator, 0), 0);
         const QStringList before = snapshot(place);
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
 
         // The files are up to date, so this deployment creates only the links.
         const QStringList links{place + u"/analyzer's 2/a/das"_s, place + u"/analyzer's 2/b/das"_s,
                                 place + u"/empty/das"_s};
         for (const QString &link : links)
             addAnalyzer(link + u'/');
-        QCOMPARE(run(u"apply.sh"_s, {u"--check"_s}).exitCode, 1);
+        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 1);
         QCOMPARE(snapshot(place), before);
-        const ScriptRun applied = apply();
+        const ScriptRun applied = install();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
         for (const QString &link : links) {
             QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
             QCOMPARE(ownerOf(link), creator);
             QCOMPARE(modeOf(QFileInfo(link).path()), 0755U);
         }
-        QCOMPARE(run(u"apply.sh"_s, {u"--check"_s}).exitCode, 0);
+        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
 
         m->plan.nodes.clear(); // The backup lists the links, whatever the plan contains by now.
         m->regenerateBundle();
-        const ScriptRun restored = rollback();
+        const ScriptRun restored = undo();
         QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
         QCOMPARE(snapshot(place), before);
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
@@ -440,7 +436,7 @@ private slots:
         QCOMPARE(::chown(qPrintable(place), BundleScriptFixture::kInstallationOwnerUid, 0), 0);
         m->plan.spark.symbolicLink = place + u"/link"_s;
         addAnalyzer(place + u"/analyzer2/das"_s);
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QVERIFY(QFileInfo(place + u"/analyzer2/das"_s).isSymLink());
         QVERIFY_OK(restoreHomes({m->home}, EditedFilePolicy::Refuse));
         QCOMPARE(snapshot(place), QStringList());
@@ -455,9 +451,9 @@ private slots:
         m->plan.spark.symbolicLink = place + u"/linked"_s;
         addAnalyzer(place + u"/installed"_s);
         const QStringList before = snapshot(place);
-        QCOMPARE(apply().exitCode, 0);
+        QCOMPARE(install().exitCode, 0);
         QCOMPARE(snapshot(place), before);
-        QCOMPARE(rollback().exitCode, 0);
+        QCOMPARE(undo().exitCode, 0);
         QCOMPARE(snapshot(place), before);
     }
 
@@ -468,7 +464,7 @@ private slots:
         BundleScriptFixture::createFile(folder + u"/notes"_s, "not an installation\n");
         addAnalyzer(folder);
         const QStringList before = snapshot(m->home) + snapshot(folder);
-        const ScriptRun refused = apply();
+        const ScriptRun refused = install();
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.output.contains(folder + u" exists, but Spark needs a symbolic link"_s),
                  qPrintable(refused.output));
@@ -490,27 +486,16 @@ private slots:
     {
         m->plan.spark.symbolicLink = u"/home/das_symlink"_s;
         m->node.roles = Role::Receiver;
-        FileSums sums;
-        QVERIFY(!applyScript(*profileById(u"wso2das-3.0.0"_s), m->plan, m->node, m->changes, sums)
-                     .contains("das_symlink"));
+        m->regenerateBundle();
+        QVERIFY(!bytesOf(m->script()).contains("das_symlink"));
     }
 
-    void scripts_pass_shellcheck_data()
+    void script_passes_shellcheck()
     {
-        QTest::addColumn<QString>("script");
-        QTest::newRow("apply.sh") << u"apply.sh"_s;
-        QTest::newRow("rollback.sh") << u"rollback.sh"_s;
-        QTest::newRow("check.sh") << u"check.sh"_s;
-        QTest::newRow("start.sh") << u"start.sh"_s;
-        QTest::newRow("service.sh") << u"service.sh"_s;
-    }
-    void scripts_pass_shellcheck()
-    {
-        QFETCH(QString, script);
         QProcess check;
-        check.start(u"shellcheck"_s, {u"-s"_s, u"sh"_s, m->bundle + u"/das-setup/"_s + script});
+        check.start(u"shellcheck"_s, {u"-s"_s, u"sh"_s, m->script()});
         QVERIFY2(check.waitForStarted(), "shellcheck is missing: packaging/packages-test names it");
-        QVERIFY(check.waitForFinished());
+        QVERIFY(check.waitForFinished(-1));
         QVERIFY2(check.exitCode() == 0, check.readAllStandardOutput().constData());
     }
 };

@@ -12,7 +12,8 @@ namespace das {
 using test::BundleScriptFixture;
 using test::ScriptRun;
 
-/// check.sh and start.sh on this machine, where the plan's services are ports of 127.0.0.1.
+/// Runs "node.sh check" and "node.sh start" on this computer, where the plan's services are ports
+/// of 127.0.0.1.
 class TestCheckScript : public QObject {
     Q_OBJECT
 
@@ -29,7 +30,15 @@ class TestCheckScript : public QObject {
             java + u"/bin/java"_s,
             "#!/bin/sh\necho 'openjdk version \"" + javaVersion + "\"' >&2\n", 0755);
         qputenv("JAVA_HOME", java.toLocal8Bit());
-        return m->run(shell, u"check.sh"_s, options);
+        return m->run(shell, u"check"_s, options);
+    }
+
+    /// Returns the options with which a deployment announces that it will write the hosts file.
+    QStringList hostsFileOptions() const
+    {
+        const QString file = m->folder.filePath(u"hosts"_s);
+        BundleScriptFixture::createFile(file, {});
+        return {u"--for-deployment"_s, u"--hosts-file"_s, file};
     }
 
     /// A port of this machine on which nobody listens.
@@ -70,9 +79,9 @@ private slots:
         const ScriptRun run = check();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
         QVERIFY(run.output.contains(u"ok       Java 1.8.0_292\n"_s));
-        QVERIFY(run.output.contains(u"ok       this machine has the address 127.0.0.1\n"_s));
+        QVERIFY(run.output.contains(u"ok       this host has the address 127.0.0.1\n"_s));
         QVERIFY(run.output.contains(
-            u"ok       127.0.0.1:%1 answers (MySQL)\n"_s.arg(m_service.serverPort())));
+            u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_service.serverPort())));
         // Its server does not run yet.
         QVERIFY(run.output.contains(
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m->plan.nodes[1].port)));
@@ -84,7 +93,8 @@ private slots:
         const int port = findFreePort();
         m->plan.databases.metrics.url = u"jdbc:postgresql://127.0.0.1:%1/metrics"_s.arg(port);
         const ScriptRun run = check();
-        QVERIFY2(run.output.contains(u"failed   127.0.0.1:%1 refuses (PostgreSQL)"_s.arg(port)),
+        QVERIFY2(run.output.contains(
+                     u"failed   127.0.0.1:%1 refuses connections (PostgreSQL)"_s.arg(port)),
                  qPrintable(run.output));
     }
 
@@ -98,10 +108,10 @@ private slots:
         const ScriptRun run = check("17.0.9");
         QCOMPARE(run.exitCode, 1);
         const QStringList expected{
-            u"java is version 17.0.9, but the server runs on 7 or 8"_s,
-            u"failed   this machine does not have the address 192.0.2.1"_s,
+            u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
+            u"failed   this host does not have the address 192.0.2.1"_s,
             u"failed   port %1 is taken by another program: "_s.arg(m_service.serverPort()),
-            u"failed   127.0.0.1:%1 refuses (MySQL)"_s.arg(m->plan.connection().port)};
+            u"failed   127.0.0.1:%1 refuses connections (MySQL)"_s.arg(m->plan.connection().port)};
         for (const QString &text : expected)
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
     }
@@ -144,7 +154,7 @@ private slots:
         m->plan.connection().port = service.serverPort();
         const ScriptRun run = check();
         QCOMPARE(run.exitCode, 1);
-        QVERIFY2(run.output.contains(u"(MySQL): no IPv4 address is known"_s),
+        QVERIFY2(run.output.contains(u"(MySQL): its name does not resolve to an IPv4 address"_s),
                  qPrintable(run.output));
     }
 
@@ -156,12 +166,12 @@ private slots:
         m->plan.connection().host = u"database.invalid"_s;
         const ScriptRun before = check();
         QCOMPARE(before.exitCode, 1);
-        QVERIFY2(before.output.contains(u"failed   database.invalid is not known here"_s),
+        QVERIFY2(before.output.contains(u"failed   database.invalid does not resolve"_s),
                  qPrintable(before.output));
-        const ScriptRun run = check("1.8.0_292", {u"--names-come"_s});
+        const ScriptRun run = check("1.8.0_292", hostsFileOptions());
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
         QVERIFY(run.output.contains(
-            u"ok       database.invalid:%1 answers (MySQL)\n"_s.arg(m_service.serverPort())));
+            u"ok       database.invalid:%1 responds (MySQL)\n"_s.arg(m_service.serverPort())));
     }
 
     void host_that_cannot_resolve_its_own_name_is_reported_data()
@@ -181,7 +191,7 @@ private slots:
         const ScriptRun analyzer = check();
         QCOMPARE(analyzer.exitCode, 1);
         QVERIFY2(analyzer.output.contains(u"failed   "_s + advice), qPrintable(analyzer.output));
-        QCOMPARE(check("1.8.0_292", {u"--names-come"_s}).exitCode, 0);
+        QCOMPARE(check("1.8.0_292", hostsFileOptions()).exitCode, 0);
 
         m->node.roles = Role::Receiver;
         const ScriptRun receiver = check();
@@ -200,11 +210,11 @@ private slots:
         QCOMPARE(missing.exitCode, 1);
         QVERIFY2(missing.output.contains(u"failed   Spark needs the symbolic link "_s + link),
                  qPrintable(missing.output));
-        const ScriptRun planned = check("1.8.0_292", {u"--links-come"_s});
+        const ScriptRun planned = check("1.8.0_292", {u"--for-deployment"_s});
         QVERIFY2(planned.exitCode == 0, qPrintable(planned.output));
 
         QVERIFY(QDir().mkpath(link));
-        const ScriptRun blocked = check("1.8.0_292", {u"--links-come"_s, u"--by-root"_s});
+        const ScriptRun blocked = check("1.8.0_292", {u"--for-deployment"_s});
         QVERIFY2(blocked.output.contains(u"failed   %1 exists, but"_s.arg(link)),
                  qPrintable(blocked.output));
         QVERIFY(QDir().rmdir(link) && QFile::link(m->home, link));
@@ -215,6 +225,7 @@ private slots:
     void running_server_may_use_its_own_ports()
     {
         m->node.port = m_service.serverPort();
+        m->chownInstallationFolder(0); // Only the server's user can see its sockets.
         {
             const test::StandInServer other(m->home); // started without it
             const ScriptRun run = check();
@@ -239,20 +250,19 @@ private slots:
         QFETCH(const QStringList, shell);
         m->plan.nodes[1].port = m_service.serverPort();
         m->regenerateBundle();
-        BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s,
-                                        "[ -e wso2carbon.pid ] || echo \"started with $*\"\n");
+        m->addServerLauncher();
         const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
         BundleScriptFixture::createFile(m->home + u"/wso2carbon.pid"_s, own + '\n');
         m->chownInstallationFolder(0);
-        const ScriptRun start = m->run(shell, u"start.sh"_s);
+        const ScriptRun start = m->run(shell, u"start"_s);
         QVERIFY2(start.exitCode == 0, qPrintable(start.output));
-        QVERIFY2(start.output.startsWith("started with "_L1), qPrintable(start.output));
+        QVERIFY(QFile::remove(m->home + u"/started-as"_s));
 
         const test::StandInServer server(m->home);
-        const ScriptRun again = m->run(shell, u"start.sh"_s);
+        const ScriptRun again = m->run(shell, u"start"_s);
         QCOMPARE(again.exitCode, 0);
-        QCOMPARE(again.output,
-                 u"receiver's 1 runs already, as process %1\n"_s.arg(server.process()));
+        QCOMPARE(again.output, u"receiver's 1 is running.\n"_s);
+        QVERIFY(!QFileInfo::exists(m->home + u"/started-as"_s));
     }
 
     /// Two that fill an empty user database at the same time get in each other's way.
@@ -263,15 +273,15 @@ private slots:
         m->plan.nodes[1].port = first.serverPort();
         first.close();
         m->regenerateBundle();
-        BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s, "echo started\n");
+        m->addServerLauncher();
         m->chownInstallationFolder(0);
         QProcess start;
-        start.start(u"sh"_s, {m->bundle + u"/das-setup/start.sh"_s, m->home});
+        start.start(u"sh"_s, m->arguments(u"start"_s));
         QVERIFY(start.waitForReadyRead());
-        QVERIFY2(start.readAll().contains("waits for the first node"), "it did not wait");
+        QVERIFY2(start.readAll().contains("for the first node"), "it did not wait");
         QVERIFY(first.listen(QHostAddress::LocalHost, quint16(m->plan.nodes[1].port)));
         QVERIFY(start.waitForFinished());
-        QCOMPARE(start.readAll(), QByteArray("started\n"));
+        QCOMPARE(start.readAll(), QByteArray("receiver's 1 is running.\n"));
     }
 
     /// Their installation folder is made by the deployment.
@@ -280,8 +290,9 @@ private slots:
     {
         m->home = m->folder.filePath(u"none"_s);
         const ScriptRun before = check();
-        QVERIFY2(before.output.contains(u"cannot be written by"_s), qPrintable(before.output));
-        const ScriptRun run = check("1.8.0_292", {u"--home-comes"_s});
+        QVERIFY2(before.output.contains(u"does not contain the product"_s),
+                 qPrintable(before.output));
+        const ScriptRun run = check("1.8.0_292", {u"--for-deployment"_s});
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
     }
 

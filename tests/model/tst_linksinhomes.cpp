@@ -1,7 +1,6 @@
 #include "apply/applyhomes.h"
 #include "apply/restorehomes.h"
 #include "support/bundlescriptfixture.h"
-#include "support/stock.h"
 
 #include <QTest>
 
@@ -23,11 +22,12 @@ private slots:
         QTest::addColumn<QString>("target");
         for (const QString &path :
              {u"das-setup-backup"_s, u"das-setup-backup/new"_s, u"das-setup-backup/lock"_s,
+              u"das-setup-backup/deployment-lock"_s, u"das-setup-backup/job"_s, u"das-setup"_s,
               u"repository/conf"_s, u"repository/components"_s})
             QTest::newRow(qPrintable(path)) << path << u"outside/folder"_s;
         for (const QString &path :
              {u"repository/conf/carbon.xml.das-setup-new"_s, u"bin/version.txt"_s,
-              u"das-setup-backup/cluster.json.new"_s, u"das-setup-backup/cluster.json"_s})
+              u"das-setup-backup/history"_s, u"das-setup/node.sh.das-setup-new"_s})
             QTest::newRow(qPrintable(path)) << path << u"outside/folder/file"_s;
     }
 
@@ -55,8 +55,8 @@ private slots:
 
     void scripts_do_not_follow_links_out_of_the_home()
     {
-        for (const QString &script : {u"apply.sh"_s, u"apply.sh"_s, u"rollback.sh"_s}) {
-            const test::ScriptRun run = m->run({u"dash"_s}, script);
+        for (const QString &command : {u"install"_s, u"install"_s, u"undo"_s}) {
+            const test::ScriptRun run = m->run({u"dash"_s}, command);
             QVERIFY2(isUntouched(), qPrintable(run.output));
         }
     }
@@ -72,21 +72,13 @@ private slots:
         QVERIFY(readFile(m->folder.filePath(u"outside/folder/file"_s))); // this is root again
     }
 
-    /// What a deployment writes into the home of a node.
-    void cluster_history_is_not_written_through_links_out_of_the_home()
+    void history_and_job_are_not_written_through_links_out_of_the_home()
     {
-        const QString program = u"import sys\n"
-                                "sys.dont_write_bytecode = True\n"
-                                "import ansible.module_utils\n"
-                                "ansible.module_utils.__path__.append(sys.argv[1])\n"
-                                "from ansible.module_utils.das_setup_memory import remember\n"
-                                "try:\n"
-                                "    remember(sys.argv[2], {'nodes': []})\n"
-                                "except OSError as error:\n"
-                                "    print(error)\n"_s;
-        const QString folder = test::projectRootFolder() + u"/resources/ansible/module_utils"_s;
-        QCOMPARE(QProcess::execute(u"/usr/bin/python3"_s, {u"-c"_s, program, folder, m->home}), 0);
-        QVERIFY(isUntouched());
+        for (const QString &command : {u"lock"_s, u"stop"_s, u"unlock"_s}) {
+            const test::ScriptRun run =
+                m->run({u"dash"_s}, command, {u"--run"_s, u"1"_s, u"--acquire"_s, u"--finished"_s});
+            QVERIFY2(isUntouched(), qPrintable(run.output));
+        }
     }
 
 private:

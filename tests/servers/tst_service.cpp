@@ -1,5 +1,5 @@
 #include "export/nodefiles.h"
-#include "export/nodescripts.h"
+#include "export/nodescript.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"
 #include "profile/profilecatalog.h"
@@ -26,7 +26,7 @@ const QString kHome = u"/srv/100% \"das\" $HOME \\it's"_s;
 
 } // namespace
 
-/// service.sh on a machine that a real systemd runs, with a stand-in for Java and so for the
+/// "node.sh service" on a machine that a real systemd runs, with a stand-in for Java and so for the
 /// server.
 class TestService : public QObject {
     Q_OBJECT
@@ -45,10 +45,10 @@ class TestService : public QObject {
     QString service(const QStringList &options, int expected)
     {
         int code = -1;
-        const QString said = m_machine.run(
-            QStringList{u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s, u"/srv/service.sh"_s} +
-                options + QStringList{kHome},
-            &code);
+        const QString said = m_machine.run(QStringList{u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s,
+                                                       u"/srv/node.sh"_s, u"service"_s} +
+                                               options + QStringList{kHome},
+                                           &code);
         if (code != expected)
             QTest::qFail(qPrintable(u"%1: %2"_s.arg(code).arg(said)), __FILE__, __LINE__);
         return said;
@@ -96,7 +96,10 @@ private slots:
                  0);
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
-        put(u"/srv/service.sh"_s, serviceScript(*profileById(kSamplePackProductId), m_node, false));
+        const ClusterPlan plan;
+        FileSums sums;
+        put(u"/srv/node.sh"_s,
+            NodeScripts(*profileById(kSamplePackProductId), plan).scriptFor(m_node, {}, sums));
         QVERIFY2(m_machine.boot(), qPrintable(m_machine.path(u"/../console"_s)));
     }
 

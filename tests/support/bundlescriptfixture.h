@@ -21,8 +21,8 @@ struct ScriptRun {
     QString output;
 };
 
-/// A fixture for testing the shell scripts that install a node's configuration. It provides a small
-/// installation folder and an unpacked node bundle (the scripts and the files that they install).
+/// A fixture for testing node.sh, which installs a node's configuration. It provides a small
+/// installation folder and an unpacked node bundle (the script and the files that it installs).
 ///
 /// The paths contain quotes, spaces and dollar signs to expose quoting errors.
 struct BundleScriptFixture {
@@ -68,7 +68,8 @@ struct BundleScriptFixture {
             qFatal("cannot write %s", qPrintable(path));
     }
 
-    /// Recreates the bundle folder with the scripts and files that install this fixture's changes.
+    /// Recreates the bundle folder with the script and the files that install this fixture's
+    /// changes.
     void regenerateBundle() const
     {
         QDir(bundle).removeRecursively();
@@ -77,9 +78,45 @@ struct BundleScriptFixture {
             createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
     }
 
-    /// Runs one of the bundle's scripts in `shell`. A non-empty `searchPath` replaces PATH.
+    /// Returns a snapshot of an installation folder without its modification times, its backups
+    /// and its copy of node.sh.
+    static FolderSnapshot productFilesIn(const QString &installation)
+    {
+        FolderSnapshot tree = withoutModificationTimes(snapshotTree(installation));
+        tree.removeIf([](FolderSnapshot::iterator entry) {
+            return entry.key().section(u'/', 0, 0) == QStringLiteral("das-setup");
+        });
+        return tree;
+    }
+
+    /// Adds a launcher that writes the ID of its user to the file "started-as". Its server logs a
+    /// successful start, and runs until it is stopped or that file is deleted.
+    void addServerLauncher() const
+    {
+        createFile(home + QStringLiteral("/bin/wso2server.sh"),
+                   "[ ! -e wso2carbon.pid ] || exit 1\n"
+                   "id -u >started-as\n"
+                   "mkdir -p repository/logs\n"
+                   "sh -c 'while [ -e started-as ]; do sleep 1; done' java "
+                   "\"-Dcarbon.home=$PWD\" &\n"
+                   "echo $! >wso2carbon.pid\n"
+                   "echo 'WSO2 Carbon started in 1 sec' >>repository/logs/wso2carbon.log\n");
+    }
+
+    QString script() const { return bundle + QStringLiteral("/das-setup/node.sh"); }
+
+    /// Returns the arguments with which a shell runs `command`. An installation skips the check of
+    /// the host, because the plan does not describe this computer.
+    QStringList arguments(const QString &command, QStringList options = {}) const
+    {
+        if (command == QStringLiteral("install"))
+            options.append(QStringLiteral("--no-host-check"));
+        return QStringList{script(), command} + options + QStringList{home};
+    }
+
+    /// Runs a command of the bundle's node.sh in `shell`. A non-empty `searchPath` replaces PATH.
     /// `childProcessModifier` is called in the child process before the shell starts.
-    ScriptRun run(const QStringList &shell, const QString &script, const QStringList &options = {},
+    ScriptRun run(const QStringList &shell, const QString &command, const QStringList &options = {},
                   const QString &searchPath = {},
                   const std::function<void()> &childProcessModifier = {}) const
     {
@@ -90,19 +127,18 @@ struct BundleScriptFixture {
         // in PATH, so that the restarted script also runs in the shell under test.
         const qsizetype shellProgramIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
-        createFile(folder.filePath(QStringLiteral("shell/sh")),
-                   "#!/bin/dash\nexec " + shell.mid(shellProgramIndex).join(u' ').toUtf8() +
-                       " \"$@\"\n",
-                   0755);
+        const QString wrapperPath = folder.filePath(QStringLiteral("shell/sh"));
+        const QByteArray wrapper =
+            "#!/bin/dash\nexec " + shell.mid(shellProgramIndex).join(u' ').toUtf8() + " \"$@\"\n";
+        if (readFile(wrapperPath) != wrapper) // Some tests have filled the disk by now.
+            createFile(wrapperPath, wrapper, 0755);
         environment.insert(QStringLiteral("PATH"),
                            searchPath.isEmpty() ? folder.filePath(QStringLiteral("shell:")) +
                                                       environment.value(QStringLiteral("PATH"))
                                                 : searchPath);
         process.setProcessEnvironment(environment);
         process.setChildProcessModifier(childProcessModifier);
-        process.start(shell.first(),
-                      shell.mid(1) + QStringList{bundle + QStringLiteral("/das-setup/") + script} +
-                          options + QStringList{home});
+        process.start(shell.first(), shell.mid(1) + arguments(command, options));
         process.waitForFinished(-1);
         const bool hasExitedNormally = process.exitStatus() == QProcess::NormalExit;
         return {hasExitedNormally ? process.exitCode() : -1, QString::fromUtf8(process.readAll())};

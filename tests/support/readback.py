@@ -140,20 +140,19 @@ def read_csv(path):
 
 
 def read_script(path):
-    """Returns the values of the variables and of the file table in apply.sh or rollback.sh."""
+    """Returns the values of the variables and of the tables at the start of node.sh."""
     with open(path, encoding="utf-8") as file:
-        head = file.read().split("\n# Exit codes:")[0]
+        head, _ = file.read().split("\n# Messages. ", 1)
     show = '\nshow() { for word; do printf "%s\\0" "$word"; done; }\n'
-    show += 'show "$node" "$version_line" "$analytics_folder"\n'
-    if "each_link()" in head:
-        show += "each_link show\n"
-    if "each_file()" in head:
-        show += "each_file show\n"
+    show += 'show "$node" "$address" "$plan_home" "$identity" "$domain" "$cluster_nodes" "$hosts_lines"\n'
+    show += 'show "$earlier_members" "$version_line" "$analytics_folder" "$bundle_files"\n'
+    show += 'eval "show $start_command"\n'
+    show += "each_link show; each_port show; each_service show; each_peer show\n"
     result = subprocess.run(["sh", "-c", head + show], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                             stderr=subprocess.PIPE, check=False)
     assert not result.stderr, result.stderr
     words = result.stdout.decode("utf-8").split("\0")
-    return [word for word in words if not re.fullmatch("[0-9a-f]{64}", word)]
+    return [re.sub("[0-9a-f]{64}", "", word) for word in words]
 
 
 def words_of_commands(text):
@@ -174,10 +173,10 @@ def read_commands(path):
 
 def read_code_of_markdown(path):
     """Returns the words of the shell code blocks in a Markdown file. Commands that start a server are skipped,
-    because a long start command is replaced by start.sh, which is checked separately."""
+    because a long start command is replaced by "node.sh start", which is checked separately."""
     with open(path, encoding="utf-8") as file:
         commands = "".join(re.findall(r"^```sh\n(.*?)^```$", file.read(), re.S | re.M))
-    return words_of_commands(re.sub(r"^.*(?:/start\.sh|bin/wso2server\.sh .*)$", "", commands, flags=re.M))
+    return words_of_commands(re.sub(r"^.*(?:/node\.sh start.*|bin/wso2server\.sh .*)$", "", commands, flags=re.M))
 
 
 def read_manifest(path):
@@ -194,7 +193,7 @@ def read_lines(path):
 
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
-           ("apply.sh", read_script), ("rollback.sh", read_script), (".sh", read_commands), (".html", read_html),
+           ("node.sh", read_script), (".sh", read_commands), (".html", read_html),
            (".md", read_code_of_markdown), ("manifest.json", read_manifest), (".yml", read_yaml), ("", read_lines))
 
 

@@ -2,21 +2,11 @@
 # the kind "server" leads to this node's server folder. A link of the kind "home" has the path of another analyzer's installation
 # folder and leads to this node's installation folder.
 
-# Prints the nearest existing path above the path $1.
-existing_parent() {
-    parent=$(dirname -- "$1")
-    until [ -e "$parent" ] || [ -h "$parent" ]; do
-        parent=$(dirname -- "$parent")
-    done
-    printf '%s\n' "$parent"
-}
-
 # Sets `link_target` to where the link must lead, and `link_state` to ready, missing or blocked. For a link that is not ready,
 # `link_advice` says what to do. Another installation can take the place of a "home" link, because it has a truststore too.
-# shellcheck disable=SC2034 # not every script inspects links
 inspect_link() { # LINK KIND
     link_target=$home
-    [ "$2" = home ] || link_target=$home${analytics_folder:+/$analytics_folder}
+    [ "$2" = home ] || link_target=$server_home
     link_parent=$(existing_parent "$1")
     link_state=blocked
     # shellcheck disable=SC3013 # every current shell has -ef

@@ -1,0 +1,238 @@
+#include "export/nodescript.h"
+
+#include "export/nodefiles.h"
+#include "export/snapshotscript.h"
+#include "pack/jars.h"
+#include "plan/sparklinks.h"
+#include "profile/startline.h"
+#include "support/fileio.h"
+#include "support/sha256.h"
+#include "support/shellquote.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+// Q_INIT_RESOURCE declares a function of the global namespace.
+static void initNodeResources()
+{
+    Q_INIT_RESOURCE(node);
+}
+
+namespace das {
+
+namespace {
+
+// ShellCheck would report the dollar signs in quoted values, and the variables that a subshell
+// changes on purpose.
+const QString kScriptStart =
+    u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
+
+/// A node that starts for the first time waits until one of this many earlier nodes responds.
+constexpr qsizetype kEarlierMemberCount = 3;
+
+/// Joins the files of resources/node/ that `names` lists, separated by spaces and without suffix.
+QString scriptParts(const QString &names)
+{
+    initNodeResources();
+    QString text;
+    for (const QString &name : names.split(u' '))
+        text += u'\n' +
+                QString::fromUtf8(readFile(u":/das/node/%1.sh"_s.arg(name)).value_or(QByteArray()));
+    return text;
+}
+
+QString assignment(QLatin1StringView variable, const QString &value)
+{
+    return variable + u'=' + shellQuoted(value) + u'\n';
+}
+
+QString flagAssignment(QLatin1StringView variable, bool isSet)
+{
+    return assignment(variable, isSet ? u"1"_s : u"0"_s);
+}
+
+/// Returns a shell function that calls a command once for each of `lines`, its arguments.
+QString callTable(QLatin1StringView name, QLatin1StringView arguments, const QStringList &lines)
+{
+    QString table =
+        u"\n# Runs COMMAND %2 for each row.\n%1() { # COMMAND\n    :\n"_s.arg(name, arguments);
+    for (const QString &line : lines)
+        table += u"    \"$1\" "_s + line + u'\n';
+    return table + u"}\n"_s;
+}
+
+/// Returns the shell function that lists the symbolic links of the node, as links.sh describes
+/// them.
+QString linkTable(const ClusterPlan &plan, const NodePlan &node)
+{
+    QStringList lines;
+    // Only analyzers use the link (facts: spark, settings).
+    if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
+        lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
+    for (const QString &home : requiredSparkLinkPaths(plan, node))
+        lines.append(shellQuoted(home) + u" home || return 1"_s);
+    return callTable("each_link"_L1, "LINK KIND"_L1, lines);
+}
+
+QStringList connectionRows(const QList<Connection> &connections, bool areCertain)
+{
+    QStringList lines;
+    for (const Connection &to : connections) {
+        const bool isNamed = !to.host.isEmpty() && !to.host.contains(u' ');
+        if (to.isCertain == areCertain && isNamed && !to.port.isEmpty())
+            lines.append(shellQuoted(to.host) + u' ' + shellQuoted(to.port) + u' ' +
+                         shellQuoted(to.why));
+    }
+    return lines;
+}
+
+/// Returns a line "MODE BEFORE AFTER PATH" for each file, with SHA-256 hashes.
+QString fileRows(const QList<FileChange> &files, FileSums &sums)
+{
+    QStringList rows;
+    for (const FileChange &file : files)
+        rows.append(u"%1 %2 %3 %4"_s.arg(u"%1"_s.arg(file.mode, 4, 8, QChar(u'0')),
+                                         file.isNew ? u"-"_s : sums.before(file), sums.after(file),
+                                         file.path));
+    return rows.join(u'\n');
+}
+
+/// Returns "PATH LINES SHA256" for each file whose passwords change. The hash leaves out the
+/// passwords in those lines, as install.sh does.
+QStringList sumsWithoutPasswords(const QList<FileChange> &files)
+{
+    static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
+    QStringList rows;
+    for (const FileChange &file : files) {
+        if (std::ranges::none_of(file.changes, &Change::secret))
+            continue;
+        QStringList lines = QString::fromLatin1(file.after).split(u'\n');
+        QStringList numbers;
+        for (const Change &change : file.changes) {
+            if (!change.secret || change.line < 1 || change.line > lines.size())
+                continue;
+            lines[change.line - 1].replace(password, u"\\1<"_s);
+            numbers.append(QString::number(change.line));
+        }
+        rows.append(u"%1 '%2' %3"_s.arg(shellQuoted(file.path), numbers.join(u' '),
+                                        sha256Of(lines.join(u'\n').toLatin1())));
+    }
+    return rows;
+}
+
+/// Returns the paths whose hashes `node.sh status` reports: all that a plan can change.
+QStringList statusPaths(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QStringList paths;
+    for (const FileEditRules &file : profile.files)
+        paths.append(file.path);
+    for (const QString &jar : jarPathsOf(plan)) {
+        if (jar.isEmpty())
+            continue;
+        for (const QString &folder : {profile.driverFolder, profile.osgiBundleFolder})
+            paths.append(folder + u'/' + jar.section(u'/', -1));
+    }
+    paths.removeDuplicates();
+    return paths;
+}
+
+QString productVariables(const ProductProfile &profile)
+{
+    return assignment("product"_L1, profile.title) +
+           assignment("version_line"_L1, profile.versionLine) +
+           assignment("analytics_folder"_L1, profile.analyticsFolder()) +
+           assignment("configuration"_L1, profile.configuration) +
+           assignment("launcher"_L1, profile.launcher) + assignment("log"_L1, logFile(profile)) +
+           assignment("java_versions"_L1, profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
+           assignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n')) +
+           assignment("jar_folders"_L1, profile.driverFolder + u'\n' + profile.osgiBundleFolder);
+}
+
+QString clusterVariables(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QStringList nodes;
+    for (const NodePlan &node : plan.nodes)
+        nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
+    return assignment("domain"_L1, plan.cluster.domain) +
+           assignment("cluster_nodes"_L1, nodes.join(u'\n')) +
+           assignment("hosts_lines"_L1, QString::fromUtf8(hostsLines(plan)).trimmed()) +
+           flagAssignment("synchronizes"_L1, plan.deploymentSync.kind == SyncKind::Svn) +
+           assignment("status_files"_L1, statusPaths(profile, plan).join(u'\n'));
+}
+
+} // namespace
+
+NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
+    : m_profile(profile),
+      m_plan(plan),
+      m_ports(plan, &profile),
+      m_services(servicesOf(profile, plan)),
+      m_clusterVariables(productVariables(profile) + clusterVariables(profile, plan) +
+                         snapshotVariables({profile}, {}) + maskingVariables({profile}))
+{
+    for (const QList<NodePlan> &group : startOrder(plan))
+        m_firstNodes += group;
+    m_firstNodes = m_firstNodes.mid(0, kEarlierMemberCount + 1);
+}
+
+QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes,
+                                  FileSums &sums) const
+{
+    static const QString code =
+        scriptParts(u"output owner common server links hosts backups history pack secrets fill "
+                    "check install undo service job status snapshot main"_s);
+    const QString text =
+        kScriptStart + u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
+        nodeVariables(node, changes) + m_clusterVariables +
+        flagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
+        assignment(
+            "bundle_files"_L1,
+            fileRows(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()), sums)) +
+        callTable("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                  sumsWithoutPasswords(changes.files)) +
+        linkTable(m_plan, node) + checkTables(node) + code;
+    return text.toUtf8();
+}
+
+QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &changes) const
+{
+    QStringList earlierMembers;
+    for (const NodePlan &other : m_firstNodes) {
+        if (other.id != node.id && node.id != m_firstNodes.first().id)
+            earlierMembers.append(other.ip + u' ' + QString::number(other.port));
+    }
+    const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
+    return assignment("node"_L1, node.id) + assignment("address"_L1, node.ip) +
+           assignment("plan_home"_L1, node.home) +
+           assignment("identity"_L1,
+                      u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
+           assignment("service"_L1, serviceName(node)) +
+           assignment("start_command"_L1,
+                      startCommandLine(m_profile, node, changes.launcherHasRoleFlags)) +
+           assignment("earlier_members"_L1,
+                      earlierMembers.mid(0, kEarlierMemberCount).join(u'\n')) +
+           flagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
+           assignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
+}
+
+QString NodeScripts::checkTables(const NodePlan &node) const
+{
+    QStringList ownPorts;
+    for (const EffectivePort &port : m_ports.portsOf(node))
+        ownPorts.append(QString::number(port.number) + u' ' + shellQuoted(port.description));
+    const QList<Connection> connections = m_services + peersOf(m_plan, m_ports, node);
+    return callTable("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
+           callTable("each_service"_L1, "HOST PORT PURPOSE"_L1, connectionRows(connections, true)) +
+           callTable("each_peer"_L1, "HOST PORT PURPOSE"_L1, connectionRows(connections, false));
+}
+
+QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
+{
+    const QString text =
+        kScriptStart + snapshotVariables(profiles, usualHome) + maskingVariables(profiles) +
+        scriptParts(u"output owner secrets snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
+    return text.toUtf8();
+}
+
+} // namespace das

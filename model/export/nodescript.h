@@ -1,0 +1,46 @@
+#pragma once
+
+/// \file
+/// Generates das-setup/node.sh, the only script that runs on a node. Administrators, Ansible and
+/// the inspection of a cluster all run it. Its parts are in resources/node/.
+
+#include "change/nodechanges.h"
+#include "export/connections.h"
+#include "export/filesums.h"
+#include "plan/clusterplan.h"
+#include "profile/ports.h"
+
+#include <QByteArray>
+
+namespace das {
+
+/// The path of the script in a bundle, and of its copy in an installation folder.
+inline const QString kNodeScriptPath = u"das-setup/node.sh"_s;
+
+/// Generates node.sh for the nodes of one plan. What the nodes have in common is computed once. The
+/// object refers to the profile and the plan, which must outlive it.
+class NodeScripts {
+public:
+    NodeScripts(const ProductProfile &profile, const ClusterPlan &plan);
+
+    /// Returns the script that installs `changes` on `node`. If `changes` has no files, the script
+    /// can still run all other commands.
+    QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes, FileSums &sums) const;
+
+private:
+    QString nodeVariables(const NodePlan &node, const NodeChanges &changes) const;
+    QString checkTables(const NodePlan &node) const;
+
+    const ProductProfile &m_profile;
+    const ClusterPlan &m_plan;
+    FreePorts m_ports;
+    QList<Connection> m_services;
+    QList<NodePlan> m_firstNodes; ///< The first few nodes in the start order.
+    QString m_clusterVariables;
+};
+
+/// Returns a script that prints snapshots of servers of these products, as `node.sh snapshot` does.
+/// `usualHome` is the installation folder to try if no server runs, and may be empty.
+QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome = {});
+
+} // namespace das

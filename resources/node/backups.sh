@@ -1,0 +1,212 @@
+# Backups and the transaction that switches files. These functions run as the owner of the installation folder.
+#
+# das-setup-backup/ has a folder TIME-N for each change of the files. model/apply/ uses the same layout:
+#     list          a line "BEFORE AFTER PATH" for each file, with SHA-256 hashes, or - for a file that does not exist
+#     files/PATH    the file as it was
+#     written/PATH  the file as it was written
+#     folders       the folders that were created: relative ones for new files, absolute ones for links
+#     link          two lines for each symbolic link that was created: its path and its target
+#     unlink        the same for each link that was removed
+#     deployment    key=value lines about the deployment, which history.sh describes
+#     open          exists while files are moved, and contains "back" during a restore. A run that finds it restores that backup.
+# A backup that was restored is renamed to TIME-N.restored.
+
+staging_suffix=.das-setup-new # The product reads no file with this suffix.
+
+# Copies a file with its owner, mode and time. GNU cp also keeps its ACL and its extended attributes.
+copy_file() { # SOURCE TARGET
+    cp -a -L -- "$1" "$2"
+}
+
+# Succeeds if $1 is a symbolic link to this installation folder or to a folder in it.
+is_our_link() {
+    [ -h "$1" ] || return 1
+    case $(CDPATH='' cd -- "$1" 2>/dev/null && pwd -P)/ in
+    "$home"/*) ;;
+    *) return 1 ;;
+    esac
+}
+
+# Creates a symbolic link and the folders above it. "ln -s" alone would create it inside a folder that is in its place.
+make_link() { # LINK TARGET
+    if [ -e "$1" ] || [ -h "$1" ]; then
+        complain "$1 exists, but is not a symbolic link to $2: remove it first"
+        return 1
+    fi
+    (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
+}
+
+# Creates or removes the links that the file $backup/RECORD lists. If root runs the script, root changes those that the owner may not.
+switch_links() { # RECORD
+    [ -f "$backup/$1" ] || return 0
+    while IFS= read -r link; do
+        IFS= read -r link_target || link_target=$server_home # Earlier versions recorded no target.
+        [ "$by_root" = 0 ] || [ -w "$(existing_parent "$link")" ] || continue
+        case $1-$side in
+        link-written | unlink-files) is_our_link "$link" || make_link "$link" "$link_target" || return 1 ;;
+        *) ! is_our_link "$link" || rm -f -- "$link" 2>/dev/null || complain "$link was not removed: permission denied for $(id -un)" ;;
+        esac
+    done <"$backup/$1"
+}
+
+# Locks the files against other processes, including das-setup, until this shell ends. The holder has a file PROCESS@HOST in
+# das-setup-backup/lock.
+lock_files() {
+    linked=$(find "$backups" -type l 2>/dev/null | head -n 1)
+    if [ -n "$linked" ]; then
+        refuse "nothing was changed: $linked must not be a symbolic link: remove it"
+    fi
+    lock=$backups/lock
+    holder=$$@$(uname -n)
+    umask 077
+    trap unlock_files EXIT
+    trap 'complain "stopped: nothing was changed in $home"; exit 3' HUP INT TERM
+    [ -d "$backups" ] || mkdir -- "$backups" 2>/dev/null
+    if ! mkdir -- "$lock" 2>/dev/null; then
+        other=$(ls -- "$lock" 2>/dev/null)
+        if is_holder_alive "$other"; then
+            refuse "process ${other%@*} on ${other#*@} is deploying to $home: try again later. If that process has ended, remove $lock"
+        fi
+        rm -f -- "$lock/$other" 2>/dev/null
+        rmdir -- "$lock" 2>/dev/null
+        mkdir -- "$lock" 2>/dev/null
+    fi
+    if ! touch -- "$lock/$holder" 2>/dev/null || [ "$(ls -- "$lock")" != "$holder" ]; then
+        rm -f -- "$lock/$holder"
+        rmdir -- "$lock" "$backups" 2>/dev/null
+        [ ! -d "$lock" ] || refuse "nothing was changed: another deployment to $home is running"
+        [ -w "$home" ] || refuse "nothing was changed: $(explain_unwritable "$home")"
+        refuse "nothing was changed: $lock cannot be created. Check disk space and permissions"
+    fi
+}
+
+is_holder_alive() { # PROCESS@HOST
+    case $1 in
+    *"@$(uname -n)") ! kill -0 "${1%@*}" 2>&1 | grep -q -i 'no such process' ;;
+    *) [ -n "$1" ] ;;
+    esac
+}
+
+unlock_files() {
+    if [ -e "$lock/$holder" ]; then
+        rm -rf -- "$backups/new" "${lock:?}/$holder"
+        rmdir -- "$lock" "$backups" 2>/dev/null
+    fi
+}
+
+# Waits until everything that was written is on the disk. Old versions of sync can only flush all file systems.
+flush_to_disk() {
+    sync -f "$home" 2>/dev/null || sync
+}
+
+# Sets `applied` to the names of the backups that were not restored, oldest first, and `backup` to the path of the last of them.
+# Sets `newest` to the last name of all backups, or to - if there is none.
+find_backups() {
+    applied='' newest=-
+    for backup in "$backups" "$backups"/*Z-*; do
+        [ -d "$backup" ] || continue
+        if [ ! -r "$backup" ] || [ ! -x "$backup" ]; then
+            refuse "$backup cannot be read: give it to its user first: chown -R $owner '$backups'"
+        fi
+        [ "$backup" != "$backups" ] || continue
+        newest=${backup##*/}
+        if [ -e "$backup/list" ] && [ "$newest" = "${newest%.restored}" ]; then
+            if [ ! -s "$backup/list" ] && [ -n "$(ls -- "$backup/files" 2>/dev/null)" ]; then
+                refuse "$backup is damaged: its list is empty"
+            fi
+            applied="$applied $newest"
+        fi
+    done
+    backup=$backups/${applied##* }
+}
+
+# Runs COMMAND BEFORE AFTER PATH for each file of $backup.
+each_listed() { # COMMAND
+    while IFS= read -r line; do
+        rest=${line#* }
+        "$1" "${line%% *}" "${rest%% *}" "${rest#* }" </dev/null || return 1
+    done <"$backup/list"
+}
+
+# Puts the files of $backup in place: the new ones if SIDE is "written", the previous ones if it is "files". All files are copied
+# beside their targets and verified before the first one is renamed.
+switch_files() { # SIDE
+    side=$1
+    trap '' HUP INT TERM # The switch takes only a moment, and must not be interrupted.
+    each_listed unstage_file && each_listed stage_file && flush_to_disk && each_listed place_file || return 1
+    switch_links link && switch_links unlink || return 1
+    if [ "$side" = files ] && [ -f "$backup/folders" ]; then
+        sort -r "$backup/folders" | while IFS= read -r folder; do
+            (cd -- "$home" && rmdir -- "$folder") 2>/dev/null
+        done
+    fi
+    flush_to_disk
+}
+
+# Sets `target_file` to the file that PATH names, and `staged` to the name of its next version. A symbolic link stays as it is.
+find_target_file() { # PATH
+    target_file=$home/$1
+    [ ! -h "$target_file" ] || target_file=$(readlink -f -- "$target_file") || return 1
+    staged=$target_file$staging_suffix
+}
+
+unstage_file() { # BEFORE AFTER PATH
+    find_target_file "$3" || return 1
+    if [ -e "$staged" ] || [ -h "$staged" ]; then
+        rm -f -- "$staged"
+    fi
+}
+
+stage_file() { # BEFORE AFTER PATH
+    [ "$side" = written ] || set -- "$2" "$1" "$3"
+    find_target_file "$3" && find_if_pending "$@" || return
+    if [ "$is_pending" = 1 ] && [ "$2" != - ]; then
+        make_folder "${staged%/*}" && copy_file "$backup/$side/$3" "$staged" || return 1
+        if [ "$(hash_of "$staged")" != "$2" ]; then
+            complain "$backup/$side/$3 is damaged"
+            return 1
+        fi
+    fi
+}
+
+place_file() { # BEFORE AFTER PATH
+    [ "$side" = written ] || set -- "$2" "$1" "$3"
+    find_target_file "$3" && find_if_pending "$@" || return
+    if [ "$is_pending" = 0 ]; then
+        return
+    elif [ "$2" = - ]; then
+        rm -f -- "$target_file"
+    else
+        mv -f -- "$staged" "$target_file"
+    fi
+}
+
+# Sets `is_pending` to 1 if PATH has yet to get the content NEXT, and otherwise to 0. A file that somebody has edited in the meantime
+# is left alone. That fails an installation, but not a restore.
+find_if_pending() { # CURRENT NEXT PATH
+    case $(hash_of "$home/$3") in
+    "$2") is_pending=0 ;;
+    "$1") is_pending=1 ;;
+    *)
+        complain "$home/$3 was edited meanwhile"
+        is_pending=0
+        [ "$side" = files ]
+        ;;
+    esac
+}
+
+make_folder() { # FOLDER
+    [ -d "$1" ] || {
+        make_folder "${1%/*}" && mkdir -- "$1" && chmod 755 "$1"
+    }
+}
+
+# Restores $backup completely, even if its installation was interrupted.
+restore_backup() {
+    echo back >"$backup/open" && switch_files files && mv -- "$backup" "$backup.restored" && flush_to_disk
+}
+
+fail_half_way() {
+    complain "failed: not all files were restored. Fix the cause, then run \"node.sh undo\". The backup is $backup"
+    exit 3
+}

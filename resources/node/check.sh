@@ -1,0 +1,307 @@
+# The command "check": reports whether this host is ready for its server, and changes nothing. With --for-deployment, it accepts
+# what a deployment adds by itself: the installation folder, the symbolic links and the lines of the hosts file.
+
+print_result() { # RESULT TEXT
+    if [ -n "$porcelain" ]; then say "$1=$2"; else printf '%-8s %s\n' "$1" "$2"; fi
+}
+passed() { print_result ok "$*"; }
+warned() { print_result warning "$*"; }
+failed() { print_result failed "$*"; }
+
+check_java() {
+    java=$java_home/bin/java
+    if [ -z "$java_home" ]; then
+        failed "Java is missing: install a JDK, or set JAVA_HOME for this user"
+    elif [ ! -f "$java" ]; then
+        failed "$java is missing: install a JDK, or set JAVA_HOME for this user"
+    elif ! java_output=$("$java" -version 2>&1); then
+        failed "$java cannot be run by $(id -un): set JAVA_HOME to another JDK"
+    else
+        version=$(say "$java_output" | sed -n 's/.* version "\([^"]*\)".*/\1/p')
+        for accepted in $java_versions; do
+            case $version in
+            "$accepted" | "$accepted"[._-]*) report java "$version" && passed "Java $version" && return ;;
+            esac
+        done
+        failed "$java is version $version, but the server needs $(say "$java_versions" | sed 's/ / or /g'): set JAVA_HOME to such a JDK"
+    fi
+}
+
+check_space() { # FOLDER
+    free=$(df -Pk "$1" | awk 'NR == 2 { print int($4 / 1024) }')
+    report free_megabytes "$free"
+    if [ "$free" -lt "${needed_megabytes:-0}" ]; then
+        failed "$1 has $free MB free, but $needed_megabytes MB are needed: make room there"
+    elif [ "$free" -lt 2048 ]; then
+        warned "$1 has $free MB free: free at least 2 GB for logs, indexes and Spark"
+    else
+        passed "$1 has $free MB free"
+    fi
+}
+
+# Runs as the user who will create the installation folder.
+check_missing_home() {
+    [ -d "$home" ] && parent_folder=$home || parent_folder=$(existing_parent "$home")
+    if [ -z "$is_for_deployment" ]; then
+        failed "$home does not contain the product: unpack the product pack there"
+    elif [ -w "$parent_folder" ]; then
+        check_space "$parent_folder"
+    elif [ "$user" = 0 ]; then
+        failed "$parent_folder is on a read-only file system: make it writable"
+    else
+        failed "$user_name may not create $home: choose another installation folder, or set the user that runs the servers to use sudo"
+    fi
+}
+
+check_present_home() {
+    if [ -w "$home" ]; then check_space "$home"; else failed "$(explain_unwritable "$home")"; fi
+}
+
+check_link() { # LINK KIND
+    inspect_link "$@"
+    case $link_state-$is_for_deployment in
+    ready-*) passed "$1 exists, as Spark needs it" ;;
+    missing-1) passed "the symbolic link $1 will be created" ;;
+    *) failed "$link_advice" ;;
+    esac
+}
+
+# Java takes the home directory from the list of users, not from HOME (facts: subversion, home directory).
+check_subversion() {
+    user_home=$(getent passwd "$(id -u)" 2>/dev/null | cut -d : -f 6)
+    if [ "$synchronizes" = 1 ] && [ -n "$user_home" ] && [ ! -w "$user_home" ] && [ ! -w "$user_home/.subversion" ]; then
+        warned "the SVN client needs $user_home/.subversion, which $(id -un) cannot create: create it for this user"
+    fi
+}
+
+# Java starts even if the host cannot provide its heap. The system kills it later, when the heap fills.
+check_memory() {
+    memory=$(awk '/^MemTotal:/ { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)
+    if [ -z "$memory" ]; then
+        return
+    elif [ "$heap" -ge "$memory" ]; then
+        failed "the heap size is $heap MB, but this host has $memory MB: add memory, or set a smaller heap size in the plan"
+    elif [ $((heap + 1024)) -gt "$memory" ]; then
+        warned "the heap size is $heap MB of this host's $memory MB: leave 1 GB for Java itself and the system"
+    fi
+}
+
+check_limits() {
+    open_files=$(awk '/^Max open files/ { print $4 }' /proc/self/limits)
+    if [ "$open_files" != unlimited ] && [ "$open_files" -lt 4096 ]; then
+        warned "this user can open only $open_files files: increase nofile to 4096 or more in /etc/security/limits.conf"
+    fi
+    if ! command -v ps >/dev/null; then
+        warned "ps is missing: install procps. Otherwise the launcher may start a second server"
+    fi
+    if [ "$(timedatectl show -p NTPSynchronized --value 2>/dev/null)" = no ]; then
+        warned "the clock is not synchronized: run an NTP client, here as on all other nodes"
+    fi
+}
+
+# Resolves a name as the server will, that is, after a deployment has written the hosts file.
+lookup() { # NAME
+    found_address=$(resolve "$1")
+    [ -n "$found_address" ] || [ -z "$manages_hosts" ] || found_address=$(say "$hosts_lines" | address_in_lines "$1")
+    say "$found_address"
+}
+
+# Prints the address to connect to. Without getent, the program that connects has to resolve the name.
+address_of() { # NAME
+    found_address=$(lookup "$1")
+    command -v getent >/dev/null || found_address=${found_address:-$1}
+    say "$found_address"
+}
+
+check_address() {
+    own_address=$(lookup "$address")
+    if [ -z "$own_address" ]; then
+        failed "$address is the address of this node in the plan, but does not resolve on this host"
+    elif awk '/32 host LOCAL/ { print found } { found = $2 }' /proc/net/fib_trie | grep -q -x -F "$own_address"; then
+        passed "this host has the address $address"
+    else
+        failed "this host does not have the address $address: is this the bundle of another node?"
+    fi
+}
+
+# Spark's executors fail on a host that cannot resolve its own name; a server only warns (facts: spark, own host name).
+check_own_name() {
+    host_name=$(uname -n)
+    advice="this host cannot resolve its own name: add the line \"${own_address:-$address} $host_name\" to /etc/hosts"
+    if [ -n "$(lookup "$host_name")" ]; then
+        passed "the name of this host, $host_name, has an address"
+    elif [ -n "$manages_hosts" ]; then
+        passed "the name of this host, $host_name, will be added to the hosts file"
+    elif [ "$runs_spark" = 1 ]; then
+        failed "$advice"
+    else
+        warned "$advice"
+    fi
+}
+
+# HBase and Spark also look up the name of an address.
+check_reverse_lookup() { # ADDRESS NAMES
+    reverse_names=$(getent hosts "$1" | awk '{ $1 = ""; print $0 " "; exit }')
+    for name in $2; do
+        case $reverse_names in
+        '' | *" $name "*) return ;;
+        esac
+    done
+    warned "$1 is called$reverse_names here, but $2 in the plan: let DNS or /etc/hosts say the same both ways"
+}
+
+check_names() {
+    correct_count=0 unknown_count=0 first_unknown='' first_address=''
+    while read -r expected names; do
+        for name in $names; do
+            found=$(resolve "$name")
+            if [ "$found" = "$expected" ] || { [ -z "$found" ] && [ -n "$manages_hosts" ]; }; then
+                correct_count=$((correct_count + 1))
+            elif [ -z "$found" ]; then
+                unknown_count=$((unknown_count + 1)) first_unknown=${first_unknown:-$name}
+                first_address=${first_address:-$expected}
+            else
+                failed "$name is $found here, but $expected in the plan: correct /etc/hosts"
+            fi
+        done
+        [ -z "$names" ] || check_reverse_lookup "$expected" "$names"
+    done <<LINES
+$hosts_lines
+LINES
+    names_advice='add the lines of das-setup/hosts to /etc/hosts' # Only a node bundle has that file.
+    [ -z "$porcelain" ] || names_advice="add each name to DNS or /etc/hosts, for example with the line \"$first_address $first_unknown\""
+    case $unknown_count in
+    0) ;;
+    1) failed "$first_unknown does not resolve: $names_advice" ;;
+    *) failed "$unknown_count names, such as $first_unknown, do not resolve: $names_advice" ;;
+    esac
+    [ "$correct_count" = 0 ] || passed "$correct_count names lead to their addresses"
+}
+
+# A server starts even if one of its ports is taken, so the ports must be checked beforehand.
+check_ports() {
+    own_sockets=
+    server=$(server_process)
+    if [ -n "$server" ]; then
+        passed "the server runs, as process $server"
+        [ -r "/proc/$server/fd" ] || return # Another user runs it.
+        # shellcheck disable=SC2012 # Not every find has -lname.
+        own_sockets=$(ls -l "/proc/$server/fd" 2>/dev/null | sed -n 's/.*socket:\[\([0-9]*\)]$/\1/p')
+    fi
+    taken=$({ say "$own_sockets"; cat /proc/net/tcp /proc/net/tcp6; } 2>/dev/null |
+        awk 'NF == 1 { own[$1] } $4 == "0A" && !($10 in own) { sub(".*:", "", $2); printf " %s ", $2 }')
+    each_port check_port
+}
+
+check_port() { # PORT PURPOSE
+    case $taken in
+    *" $(printf %04X "$1") "*) failed "port $1 is taken by another program: $2 needs it" ;;
+    esac
+}
+
+# A peer passes if it refuses the connection, because other nodes may not run yet and not every Hadoop host serves data.
+check_connection() { # service|peer HOST PORT PURPOSE
+    target=$(address_of "$2")
+    case $first_unknown:$target in
+    ?*:) return ;; # check_names has reported the names that do not resolve.
+    esac
+    answer=$(connect "$target" "$3")
+    case $1-$answer in
+    service-open) passed "$2:$3 responds ($4)" ;;
+    peer-open | peer-refused) passed "$2:$3 can be reached ($4)" ;;
+    service-refused) failed "$2:$3 refuses connections ($4): start it there, or correct the plan" ;;
+    *-silent) failed "$2:$3 does not respond ($4): check the firewall, and that the host is on" ;;
+    *-untested) warned "connections to other hosts were not tested: install bash or nc" ;;
+    *) failed "$2:$3 cannot be reached ($4): $answer" ;;
+    esac
+}
+
+start_service_check() { check_connection service "$@" & }
+start_peer_check() { check_connection peer "$@" & }
+
+# Runs as the server's user, whose permissions and limits count.
+check_as_server_user() {
+    check_java
+    [ -n "$is_missing" ] || check_present_home
+    [ -z "$skips_host_check" ] || return 0
+    check_subversion
+    check_memory
+    check_limits
+    first_unknown=
+    if command -v getent >/dev/null; then
+        check_address
+        check_own_name
+        check_names
+    else
+        warned "getent is missing: names and addresses, including the name of this host, were not looked up"
+    fi
+    check_ports
+    {
+        each_service start_service_check
+        each_peer start_peer_check
+        wait
+    } | sort -u
+}
+
+# HBase rejects servers whose clock differs by 30 seconds. The time of the connection is allowed for on top of that.
+check_clock() {
+    [ -n "$controller_time" ] || return 0
+    offset=$(($(date +%s) - controller_time))
+    if [ "$offset" -le -30 ] || [ "$offset" -ge 90 ]; then
+        failed "the clock differs by ${offset#-} s from that of the deploying computer: use one time server for all hosts"
+    fi
+}
+
+# Sets `account` to the user who runs the server. Fails if that user cannot be used.
+check_server_user() {
+    user_name=$(id -un)
+    if [ -n "$wanted_owner" ] && ! id -u -- "$wanted_owner" >/dev/null 2>&1; then
+        failed "create the user $wanted_owner: it does not exist on this host"
+        return 1
+    elif [ -z "$is_missing" ] && [ "${wanted_owner:-$account}" != "$account" ]; then
+        failed "$home belongs to $account, but the server runs as $wanted_owner. To change the owner, run: chown -R $wanted_owner: '$home'"
+        return 1
+    elif [ "$user" != 0 ]; then
+        account=$user_name
+    elif [ -n "$wanted_owner" ]; then
+        account=$wanted_owner
+    elif [ ! -d "$home" ]; then
+        account=$(home=$(existing_parent "$home") && find_owner && say "$account")
+    fi
+}
+
+print_checks() {
+    check_server_user || return
+    find_java
+    find_if_manages_hosts
+    [ -z "$is_missing" ] || check_missing_home
+    if [ -n "$manages_hosts" ] && [ ! -w "$hosts_file" ] && ! is_hosts_block_current "$(print_hosts_block)"; then
+        failed "$hosts_file cannot be written: make it writable, or add the names to DNS and set das_manage_hosts to false"
+    fi
+    each_link check_link
+    [ -n "$skips_host_check" ] || check_clock
+    if [ "$user" = 0 ] && id -u -- "$account" >/dev/null 2>&1; then
+        run_in_new_shell "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.
+    else
+        call_as_owner check_as_server_user
+    fi || failed "the checks could not be run as $account"
+}
+
+# Prints the results, and sets `failure_count`.
+check_host() {
+    results=$(print_checks)
+    failure_count=$(say "$results" | grep -c '^failed[ =]')
+    say "$results"
+}
+
+run_check() {
+    locate_home
+    [ -n "$porcelain" ] || say "$node"
+    [ ! -r /etc/os-release ] || report system "$(sed -n 's/^PRETTY_NAME="\{0,1\}\([^"]*\).*/\1/p' /etc/os-release)"
+    check_host
+    if [ "$failure_count" != 0 ]; then
+        [ -n "$porcelain" ] || say "This host is not ready. Failed checks: $failure_count"
+        exit 1
+    fi
+    [ -n "$porcelain" ] || say "This host is ready."
+}

@@ -1,0 +1,134 @@
+# Functions that all commands use.
+
+newline='
+'
+# The options, and the other variables that a function gets when it runs in a new process.
+shared_variables='porcelain only_checks skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
+shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
+replaced_run seen_backup deployment undo_target start_goal index_id previous_start awaited_members records
+home backups server_home log_file owner account by_root is_missing file_table manages_hosts stopped_server'
+
+trap '' PIPE # The reader of the output can disappear at any time.
+
+# Runs a function of this script in a new shell, which the command PREFIX starts. The shell gets the script through a pipe, because
+# it may not have permission to read the file.
+run_in_new_shell() ( # PREFIX FUNCTION [ARGUMENT...]
+    prefix=$1
+    cd / || exit 3 # The new user may not be allowed to enter the current folder.
+    shift
+    # shellcheck disable=SC2086,SC2163 # The list must be split into names.
+    export $shared_variables java_versions
+    # shellcheck disable=SC2016,SC2086 # The new shell expands the text.
+    printf '%s\n' "$das_script" | $prefix sh -c '
+        das_script=$(cat) is_library=1 become= versions=$java_versions user=$(id -u)
+        eval "$das_script"
+        java_versions=$versions
+        "$@" </dev/null' node.sh "$@"
+)
+
+# Runs a function of this script in a subshell, as the owner of the installation folder.
+call_as_owner() { # FUNCTION [ARGUMENT...]
+    if [ -z "$become" ]; then
+        ("$@")
+    else
+        (by_root=1 && run_in_new_shell "$become" "$@")
+    fi
+}
+
+find_hash_command() {
+    for hash_command in sha256sum 'shasum -a 256' 'openssl dgst -sha256 -r'; do
+        ! command -v "${hash_command%% *}" >/dev/null 2>&1 || return 0
+    done
+    return 1
+}
+find_hash_command || refuse "install sha256sum, shasum or openssl"
+
+hash_of_input() {
+    hash=$($hash_command)
+    printf '%s\n' "${hash%% *}"
+}
+
+# Prints the SHA-256 hash of a file, or - if the file does not exist.
+hash_of() { # FILE
+    if [ -f "$1" ]; then
+        hash_of_input <"$1"
+    else
+        echo -
+    fi
+}
+
+# Prints the nearest existing path above the path $1.
+existing_parent() {
+    parent=$(dirname -- "$1")
+    until [ -e "$parent" ] || [ -h "$parent" ]; do
+        parent=$(dirname -- "$parent")
+    done
+    printf '%s\n' "$parent"
+}
+
+# Prints why the current user cannot create files in the folder $1.
+explain_unwritable() { # FOLDER
+    case $(ls -d -- "$1" >/dev/null && mkdir -- "$1/.das-setup-test" 2>&1 && rmdir -- "$1/.das-setup-test") in
+    *[Rr]ead-only*) say "$1 is on a read-only file system: make it writable" ;;
+    *) say "$(id -un) may not write in $1: give that folder to this user" ;;
+    esac
+}
+
+set_home() { # FOLDER
+    home=$1
+    backups=$home/das-setup-backup
+    server_home=$home${analytics_folder:+/$analytics_folder}
+    log_file=$home/$log
+}
+
+# Succeeds if the installation folder contains nothing, apart from what DAS Setup or the file system has put there.
+is_home_empty() {
+    ! as_owner ls -A -- "$home" | grep -q -v -x -e 'das-setup-.*' -e 'lost+found' || as_owner test -d "$backups/pack.ready"
+}
+
+# Finds the installation folder and its owner. Sets `is_missing` if no product is unpacked there yet.
+locate_home() {
+    by_root=0 is_missing=1 become='' user=$(id -u)
+    if [ ! -d "$folder_argument" ]; then
+        [ -x "$(existing_parent "$folder_argument")" ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
+        set_home "${folder_argument%/}"
+        return
+    fi
+    resolved=$(CDPATH='' cd -- "$folder_argument" && pwd -P) || refuse "$folder_argument cannot be opened: run this as its owner or as root"
+    set_home "$resolved"
+    find_owner
+    if found_version=$(as_owner head -n 1 -- "$home/bin/version.txt" 2>/dev/null) && as_owner test ! -d "$backups/pack.ready"; then
+        is_missing=
+        check_version
+    elif ! is_home_empty; then
+        refuse "$folder_argument: bin/version.txt is missing or unreadable: choose the folder that contains bin"
+    fi
+}
+
+check_version() {
+    found_version=${found_version%"$(printf '\r')"}
+    case $found_version in
+    "$version_line" | *\$\{* | *SNAPSHOT) ;; # Some packs were published without their version. Their files are checked later.
+    *) refuse "$home contains \"$found_version\", but this bundle is for \"$version_line\"" ;;
+    esac
+}
+
+# Finds the installation folder, and refuses to continue unless the product is unpacked in it.
+find_home() {
+    locate_home
+    [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
+}
+
+# Asks a question if there is a terminal. Without a terminal, it succeeds only if DEFAULT is "yes".
+confirm() { # QUESTION DEFAULT
+    if [ -n "$is_confirmed$porcelain" ] || [ ! -t 0 ]; then
+        [ "$2" = yes ]
+        return
+    fi
+    printf '%s [y/N] ' "$1"
+    read -r answer
+    case $answer in
+    [yY]*) ;;
+    *) return 1 ;;
+    esac
+}

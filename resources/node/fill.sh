@@ -1,0 +1,42 @@
+# A bundle that was made from a snapshot has its files in das-setup/files, with placeholders for what stayed on the node. These
+# functions fill the placeholders in, and give the files their final hashes in `file_table`.
+
+refuse_outdated_snapshot() { # PATH
+    complain "$home/$1 has changed since the snapshot. Send a new one to whoever made this bundle: sh $0 snapshot $home >$node.snapshot"
+    refuse "nothing was changed in $home"
+}
+
+# Succeeds if the file is as it was in the snapshot. Sets `current_hash`.
+matches_snapshot() { # BEFORE PATH
+    current_hash=$(as_owner cat -- "$home/$2" | hash_of_input)
+    [ "$current_hash" = "$1" ] || [ "$(with_secrets hide "$2" | hash_of_input)" = "$1" ]
+}
+
+# Appends the filled file to file descriptor 4. Its content is only ever in a variable and in the nameless file.
+fill_file() { # MODE BEFORE AFTER PATH
+    template=$bundle/das-setup/files/$4
+    if [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
+        refuse "$home/$4 is missing or cannot be read"
+    elif [ "$2" = "$3" ] && [ ! -e "$template" ]; then # The plan only needs the file to be unchanged.
+        matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
+        return
+    elif [ "$(hash_of "$template")" != "$3" ]; then
+        refuse "$template is missing, damaged or lacks its passwords: unzip the bundle again"
+    elif [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
+        filled_table="$filled_table$*$newline"
+        hold_file "$template"
+        return
+    elif matches_snapshot "$2" "$4"; then
+        content=$(with_secrets fill "$4" "$template" && echo .) || refuse "$home/$4: its passwords cannot be filled in"
+    else
+        content=$(with_secrets again "$4" "$template" && echo .) || refuse_outdated_snapshot "$4"
+    fi
+    content=${content%.}
+    filled_table="$filled_table$1 $current_hash $(printf '%s' "$content" | hash_of_input) $4$newline"
+    { printf '%s' "$content" | wc -c && printf '%s' "$content"; } >&4
+}
+
+fill_bundle() {
+    filled_table=
+    each_file fill_file && file_table=$filled_table
+}

@@ -1,0 +1,73 @@
+# Name resolution, and the block of the cluster in the hosts file.
+
+own_name_mark='# the name of this host'
+
+# Prints the address that the hosts lines on the standard input give to the name $1.
+address_in_lines() {
+    name=$1 awk '{ sub(/#.*/, "") } $1 !~ /:/ { for (i = 2; i <= NF; i++) if ($i == ENVIRON["name"]) { print $1; exit } }'
+}
+
+# Prints the first IPv4 address of a name, because the servers use only IPv4. Prints nothing if the name does not resolve.
+resolve() { # NAME
+    case $1 in
+    *[!0-9.]*)
+        if command -v getent >/dev/null; then
+            { getent ahostsv4 "$1" || getent hosts "$1"; } | awk '$1 !~ /:/ { print $1; exit }' # ahostsv4 needs a network.
+        else
+            address_in_lines "$1" </etc/hosts
+        fi
+        ;;
+    *) say "$1" ;;
+    esac
+}
+
+find_if_manages_hosts() {
+    manages_hosts=
+    [ -z "$hosts_file" ] || [ "$user" != 0 ] || manages_hosts=1
+}
+
+# Prints the plan's lines, and a line for the name of this host if that does not resolve without it (facts: spark, own host name).
+print_hosts_block() {
+    [ -z "$hosts_lines" ] || say "$hosts_lines"
+    host_name=$(uname -n)
+    if grep -q -F -e " $host_name $own_name_mark" "$hosts_file" ||
+        [ -z "$(say "$hosts_lines" | address_in_lines "$host_name")$(resolve "$host_name")" ]; then
+        own_address=$(say "$hosts_lines" | address_in_lines "$address")
+        own_address=${own_address:-$(resolve "$address")}
+        [ -z "$own_address" ] || say "$own_address $host_name $own_name_mark"
+    fi
+}
+
+# Prints the hosts file with LINES as the block of this cluster. Without lines, the block is removed.
+print_hosts_file() { # LINES
+    lines=$1 domain=$domain awk '
+        function print_block() { if (ENVIRON["lines"] != "" && !is_printed++) print first "\n" ENVIRON["lines"] "\n" last }
+        BEGIN { first = "# BEGIN das-setup " ENVIRON["domain"]; last = "# END das-setup " ENVIRON["domain"] }
+        $0 == first && held == "" { held = $0 "\n"; next }
+        $0 == last && held != "" { held = ""; print_block(); next }
+        held != "" { held = held $0 "\n"; next }
+        { print }
+        END { printf "%s", held; print_block() }' "$hosts_file"
+}
+
+is_hosts_block_current() { # LINES
+    [ "$(print_hosts_file "$1")" = "$(cat -- "$hosts_file")" ]
+}
+
+# A container's hosts file is a mount point that cannot be replaced, so it is overwritten instead.
+write_hosts_block() { # LINES
+    ! is_hosts_block_current "$1" || return 0
+    hosts_copy=$hosts_file.$$$staging_suffix
+    cp -p -- "$hosts_file" "$hosts_copy" && print_hosts_file "$1" >"$hosts_copy" &&
+        { { [ ! -h "$hosts_file" ] && mv -f -- "$hosts_copy" "$hosts_file" 2>/dev/null; } || cat -- "$hosts_copy" >"$hosts_file"; }
+    hosts_status=$?
+    rm -f -- "$hosts_copy"
+    [ "$hosts_status" = 0 ] && report changed yes && return
+    complain "$hosts_file cannot be written: make it writable, or add the names to DNS"
+    return 1
+}
+
+update_hosts_file() {
+    find_if_manages_hosts
+    [ -z "$manages_hosts" ] || write_hosts_block "$(print_hosts_block)"
+}

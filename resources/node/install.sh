@@ -1,0 +1,373 @@
+# The command "install": puts the files of the bundle into the installation folder, all of them or none, and keeps a backup.
+
+# Runs COMMAND MODE BEFORE AFTER PATH for each line of `file_table`.
+each_file() { # COMMAND
+    while read -r file_mode file_before file_after file_path; do
+        [ -z "$file_mode" ] || "$1" "$file_mode" "$file_before" "$file_after" "$file_path" </dev/null || return 1
+    done <<FILES
+$file_table
+FILES
+}
+
+# Runs COMMAND MODE BEFORE AFTER PATH SOURCE for each file of the bundle, and for each file that an earlier deployment changed and this
+# bundle does not. Such a file gets its original content back. Jars stay, because others may use them by now. A bundle that was made
+# from a snapshot reverts nothing.
+each_target() { # COMMAND
+    target_command=$1
+    each_file pass_bundle_file || return 1
+    [ "$from_snapshot" = 0 ] || return 0
+    deployed_paths=$(for name in $applied; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
+    while IFS= read -r path; do
+        if [ -n "$path" ] && each_file is_other_path; then
+            find_original "$path"
+            original_hash=$(hash_of "$original")
+            case $original_hash$path in
+            -*.jar) continue ;;
+            esac
+            "$target_command" - "$original_hash" "$original_hash" "$path" "$original" </dev/null || return 1
+        fi
+    done <<PATHS
+$deployed_paths
+PATHS
+}
+
+pass_bundle_file() { # MODE BEFORE AFTER PATH
+    "$target_command" "$@" "$backups/new/bundle/$4"
+}
+
+is_other_path() { # MODE BEFORE AFTER PATH
+    [ "$4" != "$path" ]
+}
+
+# Sets `original` to the file that holds PATH as it was before the first deployment, or as somebody edited it between two. Sets
+# `current_hash`, and sets `is_deployed` to 1 if a deployment since then wrote the current content.
+find_original() { # PATH
+    wanted=$1 original='' last_written='' is_deployed=0
+    current_hash=$(hash_of "$home/$1")
+    for name in $applied; do
+        backup=$backups/$name
+        each_listed follow_revision
+    done
+    original=${original:-$home/$1}
+}
+
+follow_revision() { # BEFORE AFTER PATH
+    [ "$3" = "$wanted" ] || return 0
+    if [ "$1" != "$last_written" ]; then
+        original=$backup/files/$3
+        is_deployed=0
+    fi
+    last_written=$2
+    [ "$current_hash" != "$2" ] || is_deployed=1
+}
+
+# Succeeds if the file PATH differs from the bundle's only in its passwords.
+differs_only_in_passwords() { # PATH
+    wanted=$1 is_alike=0
+    each_with_passwords compare_without_passwords
+    [ "$is_alike" = 1 ]
+}
+
+compare_without_passwords() { # PATH LINES SHA256
+    [ "$1" = "$wanted" ] || return 0
+    blanking=$(for line in $2; do printf '%s\n' "${line}s/^\\([[:blank:]]*<[A-Za-z]*assword>\\)[^<]*</\\1</"; done)
+    [ "$(sed "$blanking" <"$home/$1" | hash_of_input)" != "$3" ] || is_alike=1
+}
+
+# The group keeps its read permission if the server may depend on it: if root owns the file, or if only that group could read it.
+close_to_others() { # FILE
+    if [ -n "$(find -H "$1" -prune \( -user 0 ! -group 0 -o ! -perm -004 \))" ]; then
+        chmod g-wx,o= -- "$1"
+    else
+        chmod go= -- "$1"
+    fi
+}
+
+# A file that was unzipped into the installation folder can be readable by others although it contains a password.
+close_unzipped_file() { # MODE BEFORE AFTER PATH
+    case $1 in
+    *00) [ "$(hash_of "$home/$4")" != "$3" ] || close_to_others "$home/$4" ;;
+    esac
+}
+
+object() {
+    complain "$*"
+    is_refused=1
+}
+
+# Sets `outside_link` to the first symbolic link in PATH that leads out of the installation folder or to nothing. Fails if there is none.
+find_link_to_outside() { # PATH
+    outside_link=$home below=$1/
+    while [ -n "$below" ]; do
+        outside_link=$outside_link/${below%%/*} below=${below#*/}
+        [ -h "$outside_link" ] || continue
+        case $(readlink -f -- "$outside_link")/ in
+        "$home"/*) [ -e "$outside_link" ] || return 0 ;;
+        *) return 0 ;;
+        esac
+    done
+    return 1
+}
+
+verify_target() { # MODE BEFORE AFTER PATH
+    if find_link_to_outside "$4"; then
+        [ "$outside_link" = "${reported_link:-}" ] ||
+            object "$outside_link is a symbolic link that leads out of the installation folder: replace it with its target"
+        reported_link=$outside_link
+        return
+    elif [ -e "$home/$4" ] && [ ! -f "$home/$4" ]; then
+        object "$home/$4 is not a regular file: put the file itself there"
+        return
+    elif [ -e "$home/$4" ] && [ ! -r "$home/$4" ]; then
+        object "$account may not read $home/$4: give it to that user"
+        return
+    fi
+    find_original "$4"
+    [ "$current_hash" != "$3" ] || return 0
+    pending="$pending  $4$newline"
+    folder=$home/$4
+    until [ -d "$folder" ]; do
+        folder=${folder%/*}
+    done
+    if [ ! -w "$folder" ]; then
+        [ "$is_refused" = 1 ] || object "$(explain_unwritable "$folder")"
+    elif [ "$current_hash" = "$2" ]; then
+        return
+    elif [ "$is_deployed" = 1 ] && [ "$(hash_of "$original")" = "$2" ]; then
+        return # The last deployment started from the same original.
+    elif [ "$current_hash" = - ]; then
+        object "$home/$4 is missing: copy it from the product pack"
+    elif { [ -z "$last_written" ] || [ "$is_deployed" = 1 ]; } && differs_only_in_passwords "$4"; then
+        return # A password that somebody entered after a deployment is not replaced.
+    else
+        object "$home/$4 is neither the original file nor this bundle's: it was edited"
+        is_edited=1
+    fi
+}
+
+verify_link() { # LINK KIND
+    inspect_link "$@"
+    case $link_state in
+    blocked) object "$link_advice" ;;
+    missing) pending="$pending  $1 (symbolic link)$newline" ;;
+    esac
+}
+
+# Root creates its links after the files are written, so it checks beforehand that it can.
+verify_link_of_root() { # LINK KIND
+    as_owner test -w "$(existing_parent "$1")" || verify_link "$@"
+}
+
+make_missing_link() { # LINK KIND
+    inspect_link "$@"
+    [ "$link_state" != missing ] || make_link "$1" "$link_target"
+}
+
+hold_file() { # FILE
+    { wc -c <"$1" && cat -- "$1"; } >&4
+}
+
+hold_bundle_file() { # MODE BEFORE AFTER PATH
+    case $3 in
+    @*) object "$bundle/$4 waits for its passwords, which only the Ansible playbook fills in" ;;
+    "$(hash_of "$bundle/$4")") hold_file "$bundle/$4" ;;
+    *) object "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
+    esac
+}
+
+# Verifies the bundle and copies its files into a nameless file, which is open as file descriptor 3. The owner of the installation
+# folder can read them from there, a job can outlive the bundle, and no password remains if the host loses power.
+open_bundle() {
+    bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
+    file_table=$bundle_files is_refused=0 pending=''
+    # shellcheck disable=SC2094 # The file is read later.
+    held=$(mktemp) && exec 3<"$held" 4>"$held" && rm -f -- "$held" || exit 3
+    if [ "$from_snapshot" = 1 ]; then fill_bundle; else each_file hold_bundle_file; fi || exit 3
+    exec 4>&-
+    [ -z "$become" ] || each_link verify_link_of_root
+    [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
+}
+
+receive_file() { # MODE BEFORE AFTER PATH
+    received=$new/bundle/$4
+    read -r size <&3 && mkdir -p -- "${received%/*}" && : >"$received" || return 1
+    [ "$size" = 0 ] || dd bs="$size" count=1 <&3 2>/dev/null >"$received"
+}
+
+# Records a missing link in the new backup, with the folders that it needs.
+prepare_link() { # LINK KIND
+    inspect_link "$@"
+    [ "$link_state" = missing ] || return 0
+    printf '%s\n' "$1" "$link_target" >>"$new/link" || return 1
+    folder=$(dirname -- "$1")
+    until [ "$folder" = "$link_parent" ]; do
+        printf '%s\n' "$folder" >>"$new/folders" || return 1
+        folder=$(dirname -- "$folder")
+    done
+}
+
+prepare_file() { # MODE BEFORE AFTER PATH SOURCE
+    find_original "$4"
+    [ "$current_hash" != "$3" ] || return 0
+    saved=$new/files/$4
+    written=$new/written/$4
+    mkdir -p -- "${saved%/*}" "${written%/*}" || return 1
+    if [ "$current_hash" != - ]; then
+        copy_file "$home/$4" "$saved" && [ "$(hash_of "$saved")" = "$current_hash" ] || return 1
+    fi
+    [ "$3" = - ] || write_copy "$1" "$written" "$5" || return 1
+    folder=$4
+    while [ "$folder" != "${folder%/*}" ]; do
+        folder=${folder%/*}
+        [ -d "$home/$folder" ] || printf '%s\n' "$folder" >>"$new/folders" || return 1
+    done
+    printf '%s %s %s\n' "$current_hash" "$3" "$4" >>"$new/list"
+}
+
+# The copy gets the owner and mode of the original file, or the owner of bin/version.txt if the file is new. A file with a password is
+# closed to others before it is filled.
+write_copy() { # MODE COPY SOURCE
+    if [ -f "$original" ]; then
+        copy_file "$original" "$2" || return 1
+        case $1 in
+        *00) close_to_others "$2" || return 1 ;;
+        esac
+    else
+        cp -p -- "$home/bin/version.txt" "$2" && chmod "$1" "$2" || return 1
+    fi
+    if [ -w "$2" ]; then
+        cat -- "$3" >"$2"
+    else
+        chmod u+w "$2" && cat -- "$3" >"$2" && chmod u-w "$2"
+    fi
+}
+
+# Prepares the backup in das-setup-backup/new, which has no effect until it is renamed.
+prepare_backup() {
+    new=$backups/new
+    rm -rf -- "$new"
+    mkdir -- "$new" && touch -- "$new/open" "$new/list" "$new/folders" && print_record >"$new/deployment" &&
+        each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new/bundle" && flush_to_disk
+}
+
+# Prints a backup name that sorts after all others, even if the clock was set back.
+new_backup_name() {
+    time=$(date -u +%Y%m%dT%H%M%SZ) number=101 last=${newest%.restored}
+    if [ "$last" != - ] && [ "$(printf '%s\n' "$time" "${last%-*}" | sort | tail -n 1)" = "${last%-*}" ]; then
+        time=${last%-*} number=$((${last##*-} + 1))
+    fi
+    say "$time-$number"
+}
+
+# Sets `pending` to a list of the changes, or refuses if the bundle does not fit the installation folder.
+find_pending() {
+    is_refused=0 is_edited=0 pending=''
+    [ "$(current_start_command)" = "$start_command" ] || pending="  the start command$newline"
+    find_backups
+    each_target verify_target
+    each_link verify_link
+    if [ "$is_edited" = 1 ]; then
+        complain "for a bundle that keeps these edits, send a snapshot to whoever made this one: sh das-setup/node.sh snapshot $home >$node.snapshot"
+    fi
+    [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
+}
+
+# Exits with 1 if there is something to install.
+list_pending() {
+    find_pending
+    [ -n "$pending" ] || { note "$node: $home is up to date" && exit 0; }
+    [ -n "$porcelain" ] || printf '%s: %s is not up to date. The bundle changes:\n%s' "$node" "$home" "$pending"
+    exit 1
+}
+
+# Leaves this script in the installation folder, so that its commands work after the bundle is deleted.
+keep_script_copy() {
+    copy=$home/das-setup/node.sh
+    [ "$(cat -- "$copy" 2>/dev/null)" != "$das_script" ] || return 0
+    mkdir -p -- "${copy%/*}" && printf '%s\n' "$das_script" >"$copy$staging_suffix" && mv -f -- "$copy$staging_suffix" "$copy" && return
+    rm -f -- "$copy$staging_suffix"
+    rmdir -- "${copy%/*}" 2>/dev/null
+    note "$copy could not be written. Keep the bundle to undo the installation."
+}
+
+write_files() {
+    lock_files
+    find_backups
+    if [ -e "$backup/open" ]; then
+        note "Restoring the files after an interrupted deployment."
+        restore_backup || fail_half_way
+    fi
+    find_pending
+    [ "$from_snapshot" = 1 ] || each_file close_unzipped_file || exit 3
+    if [ -z "$pending" ]; then
+        [ -z "$applied" ] || keep_script_copy # The script itself may have changed, or its last run was killed.
+        note "$node: $home is up to date"
+        exit 0
+    fi
+    prepare_backup || { complain "failed; nothing was changed in $home" && exit 3; }
+    backup=$backups/$(new_backup_name)
+    mv -- "$new" "$backup" || exit 3
+    if ! switch_files written || ! rm -f -- "$backup/open"; then
+        switch_files files || fail_half_way
+        mv -- "$backup" "$new" # unlock_files deletes it.
+        complain "failed; all files of $home were restored"
+        exit 3
+    fi
+    keep_script_copy
+    flush_to_disk
+    report changed yes
+    [ -n "$porcelain" ] || say "$node: installed in $home:$newline${pending}Backup: $backup. To restore it, run as $account: sh $copy undo"
+}
+
+install_files() {
+    call_as_owner write_files || return
+    [ -z "$become" ] || each_link make_missing_link || return 3
+}
+
+# Offers an administrator at a terminal the steps that only root can do.
+offer_root_steps() {
+    [ "$user" = 0 ] && [ -z "$is_confirmed$porcelain" ] && [ -t 0 ] || return 0
+    hosts_file=/etc/hosts
+    if ! is_hosts_block_current "$(print_hosts_block)" && confirm "Add the names of the cluster to /etc/hosts?" no; then
+        update_hosts_file
+    fi
+    if [ -d /run/systemd/system ] && confirm "Start the server at boot, as the service $service?" no; then
+        install_service
+    fi
+}
+
+review_with_administrator() {
+    if [ -z "$skips_host_check" ]; then
+        results=$(is_for_deployment=1 && print_checks)
+        say "$results" | grep -v '^ok '
+        ! say "$results" | grep -q '^failed ' || say "Correct what has failed before you start the server."
+    fi
+    [ -z "$is_confirmed" ] && [ -t 0 ] || return 0
+    call_as_owner list_pending
+    case $? in
+    0) ;;
+    1) confirm "Install these changes?" yes || refuse "nothing was changed in $home" ;;
+    *) exit 2 ;;
+    esac
+}
+
+run_install() {
+    locate_home
+    was_missing=$is_missing
+    [ -z "$is_missing" ] || [ -z "$only_checks" ] || [ -z "$is_for_deployment$pack" ] || exit 1
+    if [ -n "$is_missing" ]; then unpack_home; elif [ -z "$only_checks" ]; then require_run; fi
+    [ -z "$was_missing" ] || trap remove_unpacked_home EXIT
+    open_bundle
+    if [ -n "$only_checks" ]; then
+        call_as_owner list_pending
+        exit
+    fi
+    [ -n "$porcelain" ] || review_with_administrator
+    trap : HUP INT TERM # The process that writes the files reports how it has ended.
+    install_files || exit
+    trap - EXIT HUP INT TERM
+    update_hosts_file || exit 3
+    [ -z "$wants_service" ] || [ -z "$(server_process)" ] || ensure_service || exit 3
+    offer_root_steps
+    [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
+}

@@ -1,0 +1,317 @@
+# The commands "start", "stop" and "restart". Each runs as a detached job, so a lost connection never leaves a server stopped.
+# If a server does not start with its new files, the job restores the previous files and starts it again.
+#
+# das-setup-backup/job/ has the ID of the last job, its process and its output. A caller that repeats the same --job after a lost
+# connection waits for that job instead of starting another one. The last line of the output is "ended=CODE":
+#     0  all steps are done    1  the server runs again as before    2  nothing was changed    3  a step has failed
+
+start_signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
+# A server that logs one of these errors keeps running, and may even log that it has started.
+fatal_signs='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
+task_signs='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
+
+# Prints what the server has logged since the byte offset `mark`.
+print_new_log() {
+    size=$(as_owner wc -c "$log_file" 2>/dev/null)
+    size=${size%% *}
+    [ "${size:-0}" -ge "$mark" ] || mark=0 # The log was rotated at midnight.
+    as_owner tail -c "+$((mark + 1))" "$log_file" 2>/dev/null
+}
+
+show_log_end() {
+    print_new_log | grep -a -v '^[[:space:]]*at ' | tail -n 60 | cut -c 1-500 | sed "s/^/${porcelain:+log=}/"
+}
+
+stop_server() {
+    server=$(server_process)
+    [ -n "$server" ] || return 0
+    as_owner kill "$server" 2>/dev/null || kill "$server" # A server of an earlier version may run as root.
+    report changed yes
+    deadline=$(($(date +%s) + timeout))
+    while [ -n "$(server_process)" ]; do
+        if [ "$(date +%s)" -gt "$deadline" ]; then
+            complain "the server was told to stop, but has not ended within $timeout s. It may still end later: check it, then try again"
+            return 1
+        fi
+        sleep 1
+    done
+}
+
+# The launcher's output goes through a nameless file, because a pipe would stay open for as long as the server runs.
+launch() { # COMMAND
+    # shellcheck disable=SC2094 # The file is read later.
+    launcher_output=$(mktemp) && exec 5<"$launcher_output" 6>"$launcher_output" && rm -f -- "$launcher_output" || return 1
+    (
+        # shellcheck disable=SC2086 # The list must be split into names.
+        launch_as=$account launch_in=$home && JAVA_HOME=$java_home && unset $shared_variables && export JAVA_HOME
+        if [ "$uses_service" = 1 ]; then
+            systemctl start "$service"
+        elif [ -z "$become" ]; then
+            cd -- "$launch_in" && sh -c "$1"
+        else
+            cd -- "$launch_in" && su "$launch_as" -s /bin/sh -c "$1" # Unlike setpriv, su applies the user's limits.
+        fi
+    ) </dev/null >&6 2>&6 3<&- 5<&- 6>&- && return
+    complain "\"$1\" has failed: $(tr '\n' ' ' <&5)"
+    return 1
+}
+
+start_server() {
+    current_command=$(call_as_owner current_start_command)
+    if [ -n "$(server_process)" ]; then
+        # shellcheck disable=SC2016 # The text is for awk.
+        mark=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
+        [ -n "$mark" ] || return 0 # The server has been running since before the log was rotated.
+    else
+        mark=$(as_owner wc -c "$log_file" 2>/dev/null)
+        mark=${mark%% *}
+        mark=${mark:-0}
+        as_owner rm -f -- "$server_home/wso2carbon.pid" # The launcher starts nothing while any process has the number in this file.
+        launch "$current_command" || return 1
+        report changed yes
+    fi
+    watch_start
+}
+
+# Succeeds if a restart has waited half a minute for task servers. The other servers run, so Hazelcast has lost their count, and only
+# another start raises it (facts: clustering, lost count).
+is_waiting_for_task_servers() {
+    [ "$was_stopped" = 1 ] || return 1
+    print_new_log | grep -a -E -o "$task_signs" | tail -n 1 | grep -q '^Waiting' || last_progress=$now
+    [ $((now - last_progress)) -gt 30 ]
+}
+
+watch_start() {
+    begin=$(date +%s)
+    last_progress=$begin was_seen=0
+    [ "$start_goal" = cluster ] && goal='Cluster initialization completed' || goal='WSO2 Carbon started in'
+    while sleep 1; do
+        signs=$(print_new_log | grep -a -E -o "$start_signs|$fatal_signs") # Read the log first, or a server could start in between.
+        server=$(server_process)
+        fatal_error=$(say "$signs" | grep -E "$fatal_signs" | sed -n 1p)
+        now=$(date +%s)
+        if [ -n "$fatal_error" ]; then
+            complain "the server has logged \"$fatal_error\"" && return 1
+        elif [ -n "$server" ]; then
+            was_seen=1
+        elif [ "$was_seen" = 1 ] || [ -n "$signs" ]; then
+            complain "the server has ended; the last lines of its log show why" && return 1
+        elif [ $((now - begin)) -gt 60 ]; then
+            complain "no server runs after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
+        fi
+        case $signs in
+        *"$goal"* | *"started in"*)
+            report started_in "$(say "$signs" | sed -n 's/.*started in \([0-9]*\) sec/\1/p' | tail -n 1)"
+            return 0
+            ;;
+        esac
+        if [ "$repeat_count" -lt 5 ] && is_waiting_for_task_servers; then
+            repeat_count=$((repeat_count + 1))
+            stop_server && start_server
+            return
+        elif [ $((now - begin)) -gt "$timeout" ]; then
+            complain "the server has not logged \"$goal\" within $timeout s; the last lines of its log show why" && return 1
+        fi
+    done
+}
+
+# Deletes the reserve file, so that the previous files and the result can be written even on a full disk.
+free_reserve() {
+    as_owner rm -f -- "$backups/job/reserve"
+}
+
+# Ends a job that has failed. A server that the job has stopped gets its previous files, and starts again.
+recover() {
+    free_reserve
+    [ "$was_stopped" = 1 ] && stop_server || exit 3
+    if [ -n "$backup_before" ]; then
+        undo_target=$backup_before
+        undo_files >/dev/null || { complain "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
+    fi
+    [ -z "$wants_service" ] || ensure_service
+    find_java
+    (require_startable) && start_server >/dev/null && exit 1 # The command "stop" has not checked this.
+    exit 3
+}
+
+print_last_applied() {
+    find_backups
+    applied=${applied:--}
+    say "${applied##* }"
+}
+
+# Removes what a deployment has added to the host besides the files.
+remove_from_host() {
+    [ -z "$wants_service" ] || [ "$user" != 0 ] || [ ! -e "$unit" ] || remove_unit || return 1
+    find_if_manages_hosts
+    if call_as_owner has_no_backup; then
+        [ -z "$manages_hosts" ] || write_hosts_block '' || return 1
+        [ -n "$keeps_folder" ] || remove_unpacked_home
+    else
+        update_hosts_file
+    fi
+}
+
+end_job() {
+    code=$?
+    free_reserve
+    say "ended=$code"
+}
+
+run_job_steps() { # STEP...
+    trap end_job EXIT
+    trap 'exit 3' TERM
+    find_owner
+    was_stopped=0 uses_service=0 repeat_count=0 backup_before=''
+    as_owner tee -- "$backups/job/process" >/dev/null <<PROCESS
+$$
+PROCESS
+    for step; do
+        case $step in
+        stop)
+            stopped_server=$(server_instance)
+            [ -z "$stopped_server" ] || was_stopped=1
+            stop_server || exit 3
+            ;;
+        install)
+            backup_before=$(call_as_owner print_last_applied)
+            { install_files && update_hosts_file; } || recover
+            ;;
+        undo) undo_files || recover ;;
+        hosts) update_hosts_file || recover ;;
+        service) [ -z "$wants_service" ] || ensure_service || recover ;;
+        start) start_server || { show_log_end && recover; } ;;
+        esac
+    done
+}
+
+run_detached_job() { # STEP...
+    trap '' HUP
+    find_owner
+    (run_job_steps "$@") 2>&1 | as_owner tee -a -- "$backups/job/output" >/dev/null
+}
+
+is_job_running() {
+    job_process=$(as_owner cat -- "$backups/job/process" 2>/dev/null | tr -c -d 0-9)
+    [ -n "$job_process" ] && grep -q -s run_detached_job "/proc/$job_process/cmdline"
+}
+
+wait_for_job() {
+    deadline=$(($(date +%s) + 3 * timeout))
+    while is_job_running; do
+        [ "$(date +%s)" -le "$deadline" ] || refuse "another start or stop of this server is still running: try again later"
+        sleep 1
+    done
+}
+
+create_job_folder() {
+    umask 077
+    rm -rf -- "$backups/job"
+    mkdir -p -- "$backups/job" && say "$job_id" >"$backups/job/id" && : >"$backups/job/output" &&
+        dd if=/dev/zero of="$backups/job/reserve" bs=1048576 count=4 2>/dev/null && return
+    rm -f -- "$backups/job/reserve"
+    refuse "nothing was changed: $backups/job cannot be written. Check disk space and permissions"
+}
+
+# Prints the output of the job, and returns its exit code.
+print_job_result() {
+    job_output=$(as_owner cat -- "$backups/job/output")
+    say "$job_output" | grep -a -v '^ended='
+    case ${job_output##*"$newline"} in
+    ended=[0-3]) return "${job_output##*=}" ;;
+    esac
+    complain "the job on this host was killed before it had finished. The files are either all old or all new: try again"
+    return 3
+}
+
+# Refuses before the first step if the server could not be started afterwards. A server that ran as another user has left files that
+# the owner cannot write.
+require_startable() {
+    find_java
+    [ "$user" = 0 ] || return 0
+    id -u -- "$account" >/dev/null 2>&1 || refuse "create the user $account: it does not exist on this host"
+    [ "$owner" != 0 ] || require_root_owns "$home"
+    server=$(server_process)
+    read -r _ _ last_user _ <<LAST
+$(if [ -n "$server" ]; then ls -ldn "/proc/$server"; else as_owner ls -ldn -- "$log_file"; fi 2>/dev/null)
+LAST
+    if [ "${last_user:-$owner}" != "$owner" ]; then
+        refuse "the server must run as $account, but last ran as user $last_user. Stop it, then run: chown -R $account: '$home'"
+    fi
+}
+
+# Refuses before the server stops if its files cannot be changed.
+prepare_file_action() {
+    case $file_action in
+    install)
+        open_bundle
+        install_preview=$(call_as_owner list_pending) || [ $? = 1 ] || { say "$install_preview" && exit 2; }
+        ;;
+    undo) prepare_undo || : ;;
+    esac
+}
+
+run_job() { # STEP...
+    if [ -z "$job_id" ] || [ "$(as_owner cat -- "$backups/job/id" 2>/dev/null)" != "$job_id" ]; then
+        wait_for_job
+        require_run
+        prepare_file_action
+        call_as_owner create_job_folder || exit
+        run_in_new_shell "$(command -v setsid)" run_detached_job "$@" </dev/null >/dev/null 2>&1 &
+        wait
+    fi
+    wait_for_job
+    print_job_result || exit
+}
+
+# Of two servers that fill an empty user database at the same time, one remains without its user manager. A deployment starts the
+# nodes in order, but administrators with bundles do not know of each other.
+wait_for_first_node() {
+    if [ -n "$run_id" ] || [ -z "$earlier_members" ] || as_owner test -e "$log_file" || is_earlier_member_up; then
+        return 0
+    fi
+    note "$node starts for the first time. It waits up to ten minutes for the first node of the cluster."
+    deadline=$(($(date +%s) + 600))
+    until is_earlier_member_up || [ "$(date +%s)" -ge "$deadline" ]; do
+        sleep 1
+    done
+}
+
+is_earlier_member_up() {
+    say "$earlier_members" | while read -r member_host member_port; do
+        connect "$member_host" "$member_port"
+    done | grep -q -x -e open -e untested
+}
+
+# A node that replaces another one must reuse its ID, or its shards are never indexed again (facts: event store, node id).
+write_index_id() {
+    id_file=$home/${index_id_files%%"$newline"*}
+    [ -s "$id_file" ] || (umask 022 && printf '%s' "$index_id" >"$id_file")
+}
+
+run_start() {
+    find_home
+    require_startable
+    wait_for_first_node
+    [ -z "$index_id" ] || [ -z "$index_id_files" ] || call_as_owner write_index_id || exit 2
+    use_existing_service
+    run_job service start
+    [ -n "$porcelain" ] || say "$node is running."
+}
+
+run_stop() {
+    locate_home
+    [ -z "$is_missing" ] || [ -z "$is_for_deployment" ] || exit 0
+    find_home
+    run_job stop ${file_action:+"$file_action"}
+    [ "$file_action" != undo ] || remove_from_host || exit 3
+    [ -n "$porcelain" ] || say "$node is stopped."
+}
+
+run_restart() {
+    find_home
+    require_startable
+    use_existing_service
+    run_job stop ${file_action:+"$file_action"} hosts service start
+    [ -n "$porcelain" ] || say "$node is running."
+}

@@ -1,0 +1,39 @@
+# Root never reads or writes inside a folder of another user, because any name in it can be a link to other files. It works there
+# as the folder's owner.
+
+# Sets `owner` and `account` to the ID and the name of the user who owns $home, and `become` to the command prefix for as_owner.
+find_owner() {
+    read -r _ _ owner group _ <<NUMBERS
+$(ls -ldnL -- "$home")
+NUMBERS
+    read -r _ _ account _ <<NAMES
+$(ls -ldL -- "$home")
+NAMES
+    user=$(id -u)
+    if [ "$user" != 0 ] && [ "$user" != "$owner" ]; then
+        refuse "$home belongs to $account: run this as that user or as root"
+    fi
+    become=
+    if [ "$user" != "$owner" ]; then
+        groups=--init-groups
+        main_group=$(id -g -- "$account" 2>/dev/null) || { main_group=$group && groups=--clear-groups; }
+        become="/usr/bin/setpriv --reuid=$owner --regid=$main_group $groups"
+        if ! as_owner true 2>/dev/null; then # Old systems have no setpriv, and BusyBox has another one.
+            become="su -s /usr/bin/env -- $account"
+            as_owner true || refuse "root cannot become user $owner here: run this as that user"
+        fi
+    fi
+}
+
+# Refuses to continue unless the folder $1 and everything in it belong to root. A server may run as root only from such a folder.
+require_root_owns() { # FOLDER
+    foreign=$(find "$1/" ! -user 0 | sed -n 1p) # With head, find would complain about a broken pipe.
+    if [ -n "$foreign" ]; then
+        refuse "run the server as the owner of its files, not as root: $foreign belongs to another user"
+    fi
+}
+
+as_owner() { # COMMAND...
+    # shellcheck disable=SC2086 # The prefix must be split into words.
+    $become "$@"
+}

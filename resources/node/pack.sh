@@ -1,0 +1,98 @@
+# Unpacks the product pack into a missing or empty installation folder, and removes such a folder again.
+#
+# The pack is unpacked in das-setup-backup/pack, which is renamed to pack.ready when it is complete. Its entries are then moved up.
+# A run that is interrupted therefore never leaves a folder that looks complete. This also works if the folder is a mount point.
+# das-setup-backup/unpacked contains a checksum of the pack's files, followed by the folders that were created for it.
+
+# Runs a command as the owner of FOLDER.
+as_owner_of() ( # FOLDER COMMAND...
+    home=$1
+    shift
+    [ "$(id -u)" != 0 ] || find_owner
+    as_owner "$@"
+)
+
+# Creates the installation folder if necessary, and sets `created_folders` to the new folders, innermost first.
+create_home() {
+    created_folders=''
+    parent_folder=$(existing_parent "$home")
+    folder=$home
+    until [ -e "$folder" ]; do
+        created_folders=$created_folders$folder$newline
+        folder=$(dirname -- "$folder")
+    done
+    (umask 022 && as_owner_of "$parent_folder" mkdir -p -- "$home") || refuse "$home cannot be created: check the permissions of $parent_folder"
+    if [ "$user" = 0 ] && [ -n "$wanted_owner" ]; then
+        chown -h -- "$wanted_owner:$(id -g -- "$wanted_owner")" "$home" || exit 2
+    fi
+    locate_home
+}
+
+checksum_of_pack() {
+    (cd -- "$home" && find . \( -path './das-setup-*' -o -path ./lost+found \) -prune -o -type f -exec cksum {} + -o -type l -print) |
+        sort | hash_of_input
+}
+
+# Reads the tar archive from file descriptor 4.
+extract_pack() { # CREATED-FOLDERS
+    umask 022
+    if [ ! -d "$backups/pack.ready" ]; then
+        rm -rf -- "$backups/pack"
+        (umask 077 && mkdir -p -- "$backups") && printf 'incomplete\n%s' "$1" >"$backups/unpacked" && mkdir -- "$backups/pack" &&
+            tar -x -o -f - -C "$backups/pack" <&4 && flush_to_disk && mv -- "$backups/pack" "$backups/pack.ready" || return 1
+    fi
+    for entry in "$backups/pack.ready"/* "$backups/pack.ready"/.[!.]*; do
+        [ ! -e "$entry" ] && [ ! -h "$entry" ] || mv -- "$entry" "$home/" || return 1
+    done
+    unpacked_folders=$(sed 1d "$backups/unpacked")
+    printf '%s\n' "$(checksum_of_pack)" "$unpacked_folders" >"$backups/unpacked" && rmdir -- "$backups/pack.ready"
+}
+
+unpack_home() {
+    [ -n "$pack" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
+    create_home
+    require_run
+    if ! pack_errors=$(call_as_owner extract_pack "$created_folders" 4<"$pack" 2>&1); then
+        remove_unpacked_home
+        refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
+    fi
+    report changed yes
+    find_home
+}
+
+# Empties the installation folder, or fails if it contains more than the pack, such as logs, data or a patch.
+delete_unchanged_pack() {
+    read -r pack_checksum <"$backups/unpacked"
+    [ "$pack_checksum" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1
+    find "$home/." ! -name . -prune ! -name lost+found ! -name 'das-setup-removed.*' -exec rm -rf -- {} +
+}
+
+move_contents_to() { # FOLDER
+    mkdir -- "$1" && find "$home/." ! -name . -prune ! -name lost+found ! -name 'das-setup-removed.*' -exec mv -- {} "$1/" \;
+}
+
+# Removes the installation folder if a deployment has unpacked it. A folder with other contents is renamed instead.
+remove_unpacked_home() {
+    removal_time=$(date -u +%Y%m%dT%H%M%SZ)
+    if as_owner test -f "$backups/unpacked"; then
+        created_folders=$(as_owner sed 1d "$backups/unpacked")
+        call_as_owner delete_unchanged_pack && kept_folder='' || kept_folder=$home.$removal_time
+    elif as_owner test -f "$backups/unpacked.json"; then # Version 1.0 has unpacked the folder.
+        created_folders=$home kept_folder=$home.$removal_time recorded=''
+        each_link remove_recorded_link # That version did not record the links that root created, and they would lead nowhere.
+    else
+        return 0
+    fi
+    if [ -n "$kept_folder" ]; then
+        if [ -z "$created_folders" ] || ! as_owner_of "${home%/*}/" mv -- "$home" "$kept_folder"; then
+            kept_folder=$home/das-setup-removed.$removal_time
+            call_as_owner move_contents_to "$kept_folder" || return 1
+        fi
+        report kept_folder "$kept_folder"
+    fi
+    say "$created_folders" | while IFS= read -r folder; do
+        case $home/ in # The owner can edit the list, so only the folders that lead to the installation folder count.
+        "$folder"/*) [ -z "$folder" ] || as_owner_of "${folder%/*}/" rmdir -- "$folder" 2>/dev/null || : ;;
+        esac
+    done
+}

@@ -1,0 +1,141 @@
+# The command "service": makes the server a systemd service, so that it starts at boot. A running server is left alone.
+
+unit=/etc/systemd/system/$service.service
+
+# Escapes TEXT for a unit file, in which % starts a specifier.
+unit_text() { # TEXT
+    printf '%s' "$1" | tr '\n' ' ' | sed 's/%/%%/g'
+}
+
+unit_word() { # TEXT
+    printf '"%s"' "$(unit_text "$1" | sed 's/["\\]/\\&/g')"
+}
+
+# Sets `launcher_options` and `spark_setting` from the current start command. The owner can edit that command, so only plain words
+# reach the unit.
+read_start_command() {
+    launcher_options='' spark_setting=''
+    for word in $(call_as_owner current_start_command | tr -c 'A-Za-z0-9=._:/-' ' '); do
+        case $word in
+        -*) launcher_options="$launcher_options $word" ;;
+        SPARK_LOCAL_IP=*) spark_setting=$word ;;
+        esac
+    done
+}
+
+# The launcher stays in the foreground, where it starts Java again whenever the server requests that with exit code 121. Otherwise it
+# exits successfully, so systemd restarts only a launcher that was killed. It waits with that until the other members have noticed,
+# or the server would form a cluster of its own. A stopping server may wait a minute each for requests, deployments and tasks. The
+# limits are those of the product's performance guide.
+print_unit() {
+    read_start_command
+    cat <<UNIT
+# Written by DAS Setup. Add your own settings with: systemctl edit $service
+[Unit]
+Description=$(unit_text "$node") ($product)
+Wants=network-online.target
+After=network-online.target remote-fs.target time-sync.target
+
+[Service]
+User=$account
+Environment=$(unit_word "JAVA_HOME=$java_home")${spark_setting:+ $(unit_word "$spark_setting")}
+ExecStart=/bin/sh $(unit_word "$home/$launcher" | sed 's/\$/$$/g')$launcher_options
+Restart=on-failure
+RestartSec=10
+TimeoutStopSec=5min
+LimitNOFILE=65535
+LimitNPROC=20000
+TasksMax=20000
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+}
+
+# Prints another unit or init script that starts this server. With both, two servers would start at boot.
+find_other_service() {
+    [ ! -e "$unit" ] || return 0
+    grep -l -s -F -e "/$launcher" /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /etc/init.d/* | while IFS= read -r file; do
+        if ! grep -q '^# Written by DAS Setup' "$file" &&
+            grep -v '^[[:space:]]*#' "$file" | grep -q -F -e "$home/$launcher" -e "${plan_home:-$home}/$launcher" &&
+            systemctl -q is-enabled "${file##*/}" 2>/dev/null; then
+            say "$file"
+            break
+        fi
+    done
+}
+
+is_unit_current() {
+    [ -e "$unit" ] && print_unit | cmp -s - "$unit" && systemctl -q is-enabled "$service"
+}
+
+write_unit() (
+    [ "$owner" != 0 ] || require_root_owns "$home"
+    umask 022
+    print_unit >"$unit.new" && mv -- "$unit.new" "$unit" && systemctl daemon-reload && systemctl -q enable "$service" || exit 3
+)
+
+remove_unit() {
+    systemctl -q disable "$service" && rm -f -- "$unit" && systemctl daemon-reload
+}
+
+can_manage_service() {
+    [ "$user" = 0 ] && [ -d /run/systemd/system ] && [ -z "$(find_other_service)" ]
+}
+
+# Installs or updates the unit if that is possible on this host, and then sets `uses_service`.
+ensure_service() {
+    can_manage_service || return 0
+    find_java
+    is_unit_current || write_unit || { complain "the service $service could not be installed" && return 1; }
+    uses_service=1
+}
+
+# A server that is a service must be started by systemd, even if an administrator runs this script.
+use_existing_service() {
+    [ ! -e "$unit" ] || [ -n "$porcelain" ] || wants_service=1
+}
+
+require_java_for_unit() {
+    find_java
+    [ -x "$java_home/bin/java" ] || refuse "Java is missing in JAVA_HOME ($java_home): put JAVA_HOME=FOLDER with the server's JDK before sh"
+}
+
+require_root_for_unit() {
+    [ -z "$only_checks" ] || exit 1
+    [ "$user" = 0 ] || refuse "only root may do this: run it with sudo"
+    if [ -n "$become" ] && [ -f "$0" ] && as_owner test -w "$0"; then
+        refuse "$account can change $0, so root must not run it: unzip the bundle as root, and run the script from there"
+    fi
+}
+
+install_service() {
+    require_java_for_unit
+    other_service=$(find_other_service)
+    if [ -n "$other_service" ]; then
+        note "$node: $other_service starts this server at boot, so $service is not created"
+    elif is_unit_current; then
+        note "$node: nothing to do"
+    else
+        require_root_for_unit
+        write_unit || exit
+        note "$node: $service starts at boot. To start it now, run: systemctl start $service"
+    fi
+}
+
+run_service() {
+    find_home
+    if [ "$service_action" = print ]; then
+        require_java_for_unit
+        print_unit
+    elif [ ! -d /run/systemd/system ]; then
+        refuse "systemd is not running: start the server at boot like other services of this host"
+    elif [ "$service_action" = install ]; then
+        install_service
+    elif [ -e "$unit" ]; then
+        require_root_for_unit
+        remove_unit || exit 3
+    else
+        note "$node: nothing to do"
+    fi
+}

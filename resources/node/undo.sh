@@ -1,0 +1,145 @@
+# The command "undo": restores the backups of the last deployment, or all backups after the one that --to names.
+
+# Prints the name of the last backup that stays, or - if none does.
+find_undo_target() {
+    find_backups
+    read_record "$backup" id
+    last_id=$value target=- below=-
+    for name in $applied; do
+        read_record "$backups/$name" id
+        if [ -z "$last_id" ]; then
+            target=$below below=$name
+        elif [ "$value" != "$last_id" ]; then
+            target=$name
+        fi
+    done
+    say "$target"
+}
+
+has_backup_to_restore() {
+    find_backups
+    last=${applied##* }
+    [ -n "$last" ] && [ "$last" != "$undo_target" ] && [ "$(printf '%s\n' "$last" "$undo_target" | sort | tail -n 1)" = "$last" ]
+}
+
+has_no_backup() {
+    find_backups
+    [ -z "$applied" ]
+}
+
+verify_unedited() { # BEFORE AFTER PATH
+    case $(hash_of "$home/$3") in
+    "$1" | "$2") ;;
+    *)
+        complain "$home/$3 was edited since"
+        is_edited=1
+        ;;
+    esac
+}
+
+refuse_edited_files() {
+    is_edited=0
+    each_listed verify_unedited
+    if [ "$is_edited" = 1 ] && [ -z "$is_forced" ]; then
+        refuse "nothing was changed in $home; --force restores the files and keeps a backup of the edited ones"
+    fi
+}
+
+# Exits with 1 if there is something to restore.
+list_restorable() {
+    has_backup_to_restore || { note "$node: no backup to restore in $home" && exit 0; }
+    refuse_edited_files
+    note "$node: $home can be restored from $backup"
+    exit 1
+}
+
+# Records the current content as the written one. That keeps an edited file, and lets a failed restore be reversed.
+keep_current_file() { # BEFORE AFTER PATH
+    current_hash=$(hash_of "$home/$3")
+    copy=$backup/written/$3
+    if [ "$current_hash" != - ] && [ "$current_hash" != "$1" ] && [ "$current_hash" != "$(hash_of "$copy")" ]; then
+        mkdir -p -- "${copy%/*}" && copy_file "$home/$3" "$copy.tmp" && mv -f -- "$copy.tmp" "$copy" || return 1
+    fi
+    printf '%s %s %s\n' "$1" "$current_hash" "$3" >>"$backup/list.tmp"
+}
+
+# The copy of this script is removed with the last backup, unless a whole bundle was unpacked there.
+remove_script_copy() {
+    rm -f -- "$home/das-setup/node.sh$staging_suffix"
+    if has_no_backup && [ "$(ls -A -- "$home/das-setup" 2>/dev/null)" = node.sh ]; then
+        rm -f -- "$home/das-setup/node.sh" && rmdir -- "$home/das-setup"
+    fi
+}
+
+restore_last_backup() {
+    lock_files
+    has_backup_to_restore || return 0
+    refuse_edited_files
+    [ -e "$backup/open" ] && was_interrupted=1 || was_interrupted=0
+    if ! : >"$backup/list.tmp" || ! each_listed keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
+        complain "failed; nothing was changed in $home"
+        exit 3
+    fi
+    if ! restore_backup; then
+        if [ "$was_interrupted" = 1 ] || ! switch_files written || ! rm -f -- "$backup/open"; then
+            fail_half_way
+        fi
+        complain "failed; all files of $home were restored"
+        exit 3
+    fi
+    report changed yes
+    if [ -z "$porcelain" ]; then
+        say "$node: restored in $home:"
+        cut -d ' ' -f 3- "$backup.restored/list" | sed 's/^/  /'
+        say "Restored. The restored backup is kept in $backup.restored"
+    fi
+    remove_script_copy || :
+}
+
+# Prints the links and folders that the last backup records. Fails if nothing is left to restore.
+print_recorded_paths() {
+    has_backup_to_restore || return 1
+    cat -- "$backup/link" "$backup/folders" 2>/dev/null || :
+}
+
+# Removes PATH as root if it is a link into this installation folder, and then the empty folders above it that were recorded.
+# The owner can forge the record and replace folders of the path, so root enters the folder first and uses only relative names.
+remove_recorded_link() ( # PATH
+    folder=$(dirname -- "$1")
+    CDPATH='' cd -P -- "$folder" 2>/dev/null && is_our_link "./${1##*/}" && rm -f -- "./${1##*/}" || exit 0
+    while say "$recorded" | grep -q -x -F -e "$folder" && cd -P .. && rmdir -- "./${folder##*/}" 2>/dev/null; do
+        folder=$(dirname -- "$folder")
+    done
+)
+
+undo_files() {
+    while recorded=$(call_as_owner print_recorded_paths); do
+        call_as_owner restore_last_backup || return
+        [ -z "$become" ] || say "$recorded" | grep '^/' | while IFS= read -r path; do
+            remove_recorded_link "$path"
+        done
+    done
+}
+
+# Refuses if files were edited. Fails if there is nothing to restore.
+prepare_undo() {
+    [ -n "$undo_target" ] || undo_target=$(call_as_owner find_undo_target) || { say "$undo_target" && exit 2; }
+    undo_preview=$(call_as_owner list_restorable)
+    case $? in
+    0) return 1 ;;
+    1) return 0 ;;
+    *) [ -z "$undo_preview" ] || say "$undo_preview" && exit 2 ;;
+    esac
+}
+
+run_undo() {
+    locate_home
+    [ -z "$is_missing" ] || [ -z "$is_for_deployment" ] || exit 0
+    find_home
+    [ -n "$only_checks" ] || require_run
+    prepare_undo || { say "$undo_preview" && exit 0; }
+    [ -z "$only_checks" ] || { say "$undo_preview" && exit 1; }
+    trap : HUP INT TERM # The process that restores the files reports how it has ended.
+    undo_files || exit
+    update_hosts_file || exit 3
+}
