@@ -50,8 +50,21 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
     return {};
 }
 
+/// Fails if a symbolic link would lead one of the files out of the installation folder.
+Result<> checkFilesStayInHome(const HomeChanges &home)
+{
+    for (const PendingFile &file : home.files) {
+        const QString link = findLinkToOutside(home.home, file.backupRecord.path);
+        if (!link.isEmpty())
+            return fail(Text::tr("is a symbolic link that leads out of the installation folder; "
+                                 "replace it with its target"),
+                        link);
+    }
+    return {};
+}
+
 /// Returns the entries of `homes` that have changes, with their paths resolved. Fails if a folder
-/// is missing or shared by two nodes.
+/// is missing or shared by two nodes, or if a file is outside its folder.
 Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
 {
     homes.removeIf([](const HomeChanges &home) { return home.files.isEmpty(); });
@@ -60,6 +73,8 @@ Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
         if (!resolvedHome)
             return tl::unexpected(resolvedHome.error());
         home.home = *resolvedHome;
+        if (const Result<> insideResult = checkFilesStayInHome(home); !insideResult)
+            return tl::unexpected(insideResult.error());
     }
     if (const Result<> uniquePathsResult = checkNoSharedPaths(homes); !uniquePathsResult)
         return tl::unexpected(uniquePathsResult.error());

@@ -46,11 +46,13 @@ struct AppliedHome {
 /// Fails, leaving the previous files in place, if:
 /// - a folder is missing, locked or shared by two nodes,
 /// - an earlier deployment was interrupted,
-/// - a file was edited after its change was computed, or
+/// - a file was edited after its change was computed,
+/// - a symbolic link leads a file out of its installation folder, or
 /// - a file cannot be written.
 ///
-/// Files keep their owner, group and ACLs. Symbolic links are followed. Hard links are broken, so
-/// that a linked file of another node does not change.
+/// Files keep their owner, group and ACLs. Symbolic links within the folder are followed. Hard
+/// links are broken, so that a linked file of another node does not change. node.sh follows the
+/// same rules, which tst_bothwriters verifies.
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
                                         const Progress &progress = {});
 

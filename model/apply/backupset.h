@@ -2,7 +2,7 @@
 
 /// \file
 /// Reads and writes backups. A deployment creates one backup in each installation folder that it
-/// changes, under das-setup-backup/. The layout is documented in resources/scripts/common.sh,
+/// changes, under das-setup-backup/. The layout is documented in resources/node/common.sh,
 /// because the generated shell scripts create backups too. The C++ code adds two files:
 ///     run.json      lists all installation folders of the deployment
 ///     plan.dasplan  is the deployed plan
@@ -51,7 +51,7 @@ struct BackupSet {
     BackupState state = BackupState::Applied;
     /// True if a restore of this backup has started but not finished.
     bool isBeingRestored = false;
-    /// All installation folders that the deployment changed. Empty if the apply.sh script, rather
+    /// All installation folders that the deployment changed. Empty if the node.sh script, rather
     /// than this program, created the backup.
     QStringList homes;
     QList<SavedFile> files;

@@ -23,7 +23,7 @@ QDateTime backupTime(const QString &name)
     return time.toLocalTime();
 }
 
-/// Returns whether `deployment` created the backup `set`. The apply.sh script gives each folder's
+/// Returns whether `deployment` created the backup `set`. The node.sh script gives each folder's
 /// backup a different name, so such backups are matched by their creation time instead.
 bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &set)
 {

@@ -17,7 +17,7 @@ struct LocalDeployment {
 /// Returns the newest deployment to the installation folders `homes` that has not been undone. If
 /// there is none, the result contains no backups. Fails if the backups cannot be read.
 ///
-/// Users run the apply.sh script once per folder, so runs within 15 minutes count as one
+/// Users run the node.sh script once per folder, so runs within 15 minutes count as one
 /// deployment.
 Result<LocalDeployment> lastDeployment(const QStringList &homes);
 

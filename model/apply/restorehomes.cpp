@@ -115,7 +115,7 @@ Result<QList<RestoredHome>> restoreBackups(QList<BackupSet> backups)
     if (const Result<> restoreResult = restoreFiles(backups); !restoreResult) {
         Error error = restoreResult.error();
         if (std::ranges::any_of(backups, isInterrupted) || !revertFailedRestore(backups))
-            error.message += Text::tr("; fix the cause, then run das-setup restore again");
+            error.message += Text::tr("; fix the cause, then run das-setup undo again");
         return tl::unexpected(error);
     }
     QList<RestoredHome> homes;
@@ -287,7 +287,7 @@ Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {
         const EditedFile &file = outcome->edited.first();
-        return fail(Text::tr("was edited after an interrupted deployment; run das-setup restore "
+        return fail(Text::tr("was edited after an interrupted deployment; run das-setup undo "
                              "here to see the differences"),
                     file.home + u'/' + file.path);
     }

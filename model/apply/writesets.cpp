@@ -31,9 +31,8 @@ Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
         if (!interruptedHomePaths)
             return tl::unexpected(interruptedHomePaths.error());
         if (!interruptedHomePaths->isEmpty())
-            return fail(
-                Text::tr("an earlier deployment was interrupted; run das-setup restore first"),
-                home);
+            return fail(Text::tr("an earlier deployment was interrupted; run das-setup undo first"),
+                        home);
     }
     return locks;
 }
@@ -115,14 +114,13 @@ Error rollBackDeployment(QList<BackupSet> &backups, Error error)
     if (const Result<> restoreResult = installFileVersion(backups, FileVersion::BeforeDeployment);
         !restoreResult) {
         error.message +=
-            Text::tr(
-                "; not all files were restored (%1): fix the cause, then run das-setup restore")
+            Text::tr("; not all files were restored (%1): fix the cause, then run das-setup undo")
                 .arg(restoreResult.error().text());
         return error;
     }
     for (BackupSet &backup : backups) {
         // Give the backup its temporary name back, so that ~HomeLock() deletes it as unfinished.
-        // If the rename fails, `das-setup restore` cleans up the backup later.
+        // If the rename fails, `das-setup undo` cleans up the backup later.
         if (!backup.name.isEmpty())
             std::ignore = renameBackup(backup, {});
     }

@@ -26,7 +26,7 @@ struct DeployedFile {
     bool isEdited = false; ///< True if no deployment wrote the current content.
 };
 
-/// Returns the files in `home` that das-setup or apply.sh deployed and that have not been restored,
+/// Returns the files in `home` that das-setup or node.sh deployed and that have not been restored,
 /// sorted by path. Fails if a backup or file cannot be read.
 Result<QList<DeployedFile>> readDeployedFiles(const QString &home);
 

@@ -3,6 +3,7 @@
 #include "pack/snapshot.h"
 #include "pack/zippack.h"
 #include "support/fileio.h"
+#include "support/posixfile.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -35,11 +36,7 @@ QStringList listFileNames(const QDir &folder)
 
 class FolderPack : public PackSource {
 public:
-    explicit FolderPack(QString root)
-        : m_root(std::move(root)),
-          m_canonicalRoot(QFileInfo(m_root).canonicalFilePath())
-    {
-    }
+    explicit FolderPack(QString root) : m_root(std::move(root)) {}
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override
@@ -50,7 +47,6 @@ public:
 
 private:
     QString m_root;
-    QString m_canonicalRoot;
 };
 
 Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
@@ -61,11 +57,10 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
     const QFileInfo info(file);
     if (!info.exists() && !info.isSymLink())
         return std::optional<PackFile>();
-    const QString rootPrefix = m_canonicalRoot == u"/"_s ? m_canonicalRoot : m_canonicalRoot + u'/';
-    if (!info.canonicalFilePath().startsWith(rootPrefix))
+    if (const QString link = findLinkToOutside(m_root, path); !link.isEmpty())
         return fail(
             Text::tr("is a symbolic link to outside the product pack; replace it with the file"),
-            file);
+            link);
     struct stat status {};
     // Check the file type first, because opening a named pipe would block.
     if (::stat(QFile::encodeName(file).constData(), &status) != 0 || !S_ISREG(status.st_mode))

@@ -153,6 +153,24 @@ Result<std::optional<struct stat>> statusOf(const QString &path)
     return systemCallError(readErrorPrefix(), path, errno);
 }
 
+QString findLinkToOutside(const QString &root, const QString &path)
+{
+    QString prefix = QFileInfo(root).canonicalFilePath();
+    if (!prefix.endsWith(u'/'))
+        prefix += u'/';
+    QString current = root;
+    for (const QString &name : path.split(u'/')) {
+        current += u'/' + name;
+        const QFileInfo info(current);
+        if (!info.isSymLink())
+            continue;
+        const QString target = info.canonicalFilePath() + u'/';
+        if (!info.exists() || !target.startsWith(prefix))
+            return current;
+    }
+    return {};
+}
+
 Result<QString> realPathOf(const QString &path)
 {
     const std::unique_ptr<char, decltype(&std::free)> resolvedPath(

@@ -24,6 +24,10 @@ tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QStrin
 /// Returns the result of lstat(), or std::nullopt if the file does not exist.
 Result<std::optional<struct stat>> statusOf(const QString &path);
 
+/// Returns the first symbolic link in the relative `path` that leads out of the folder `root` or to
+/// nothing. The result starts with `root`, and is empty if there is no such link.
+QString findLinkToOutside(const QString &root, const QString &path);
+
 /// Returns `path` with all symbolic links resolved. The path does not have to exist, but a
 /// dangling link is an error.
 Result<QString> realPathOf(const QString &path);
