@@ -4,7 +4,6 @@
 #include "change/linediff.h"
 #include "export/ansiblevars.h"
 #include "export/databasesql.h"
-#include "export/nodescripts.h"
 #include "export/stagedfolder.h"
 #include "export/zipwriter.h"
 #include "plan/databases.h"
@@ -27,30 +26,32 @@ namespace {
 
 const QString kResources = u":/das/ansible/"_s;
 const QString kSettings = u"settings.yml"_s;
+const QString kStepPlaybook = u"step.yml"_s;
+const QString kProgressPlugin = u"callback_plugins/das_progress.py"_s;
 const QByteArray kRunbookNote =
     "\n**With Ansible**, the playbooks do sections 3, 5 and 7: see `../README.md`. The bundles are "
-    "`../bundles/HOST.zip`. They contain no passwords: Ansible adds them on the host.\n";
+    "`../bundles/HOST.zip`. They contain no passwords: Ansible adds them when it sends a bundle.\n";
 
 QByteArray resource(const QString &name)
 {
-    return readFile(kResources + name).value_or(QByteArray()); // it is compiled in
+    return readFile(kResources + name).value_or(QByteArray()); // Resources are compiled in.
 }
 
-/// Everything that is the same for each plan, but for the settings.
+/// Returns the names of the resources that every export contains unchanged.
 QStringList playbookFiles()
 {
     QStringList names;
     QDirIterator files(kResources, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString name = files.next().mid(kResources.size());
-        if (name != kSettings)
+        if (name != kSettings && name != kStepPlaybook && name != kProgressPlugin)
             names.append(name);
     }
     names.sort();
     return names;
 }
 
-// library/das_setup_bundle.py fills them in.
+// resources/ansible/action_plugins/das_node.py replaces the placeholders.
 const QString kPlaceholder = u"@das-setup:%1:\"@"_s;
 constexpr QByteArrayView kPlaceholderStart = "@das-setup:";
 
@@ -59,8 +60,8 @@ QByteArray hashPlaceholder(const QString &path)
     return u"@das-setup:sha256:%1@"_s.arg(path).toUtf8();
 }
 
-/// What stands for the passwords in bundles that are filled in on the host. A quotation mark in it
-/// shows how each place of a document writes one, and so which escapes a password needs there.
+/// Returns a placeholder for each password of the plan. A placeholder contains a quotation mark,
+/// which shows how its position in a document escapes that character.
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
@@ -69,10 +70,10 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
     return placeholders;
 }
 
-/// NODE.zip with a placeholder for each password and for the hash of each file that holds one. With
-/// those filled in, its files are byte for byte those of nodeBundle(); until then its apply.sh
-/// refuses to run. `changes` were computed with passwordPlaceholders(). Templates of Ansible would
-/// not do: they read every file as UTF-8 and change its line ends.
+/// Returns the files of a bundle with a placeholder for each password, and for the hash of each
+/// file that contains one. `changes` must have been computed with passwordPlaceholders(). node.sh
+/// refuses to install the bundle until the placeholders are replaced. Ansible templates cannot be
+/// used, because they read every file as UTF-8 and change its line endings.
 QList<BundleFile> unfilledBundle(NodeBundles &bundles, const NodePlan &node,
                                  const NodeChanges &changes)
 {
@@ -82,7 +83,7 @@ QList<BundleFile> unfilledBundle(NodeBundles &bundles, const NodePlan &node,
             continue;
         const QByteArray hash = sha256Of(change.after).toLatin1();
         for (BundleFile &file : files) {
-            if (file.path.startsWith(u"das-setup/"_s)) // no file of the home holds its hash
+            if (file.path.startsWith(u"das-setup/"_s)) // Only these files list hashes.
                 file.bytes.replace(hash, hashPlaceholder(change.path));
         }
     }
@@ -100,21 +101,9 @@ public:
         stageFixedFiles();
     }
 
-    /// Their scripts start, stop and restore.
-    Result<> stageEmptyBundles()
-    {
-        const QList<NodeChanges> changes = predictStartScriptChanges(m_profile, m_plan);
-        for (qsizetype i = 0; i < m_hosts.size(); ++i) {
-            if (Result<> staged = stageNode(m_plan.nodes[i], m_hosts[i], changes[i]); !staged)
-                return staged;
-        }
-        stageHosts(changes);
-        return {};
-    }
-
     Result<> stageBundles(ClusterWork work, const Progress &progress)
     {
-        // What nodes have of their own keeps the further passwords that nobody gave.
+        // A node with a snapshot keeps its optional passwords unless new ones were entered.
         ClusterWork keeping = work;
         keeping.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
@@ -136,13 +125,11 @@ public:
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)
                 return staged;
-            changes->files.clear(); // what follows does not look at them
+            changes->files.clear(); // The remaining steps do not need the contents.
             m_changes.append(std::move(*changes));
         }
-        if (m_stage.check()) {
-            stageHosts(m_changes);
+        if (m_stage.check())
             stageClusterFolder();
-        }
         return m_stage.check();
     }
 
@@ -159,7 +146,7 @@ private:
         m_stage.add(name, bytes, kPublicFileMode);
     }
 
-    /// A file that is the user's once it is there.
+    /// Adds a file that the user edits, unless an earlier export of this plan has created it.
     void addOnce(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions)
     {
         if (m_stage.replacesOtherPlan() || !QFileInfo::exists(m_stage.target() + u'/' + name))
@@ -172,19 +159,10 @@ private:
         for (const QString &name : playbookFiles())
             add(name, resource(name));
         add(u"inventory.yml"_s, ansibleInventory(m_plan));
-        add(u"bundles/snapshot.sh"_s, snapshotScript({m_profile}));
         const QString all = u"group_vars/all/"_s;
         add(all + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
         addOnce(all + kSettings, resource(kSettings), kPublicFileMode);
         addOnce(all + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFileMode);
-    }
-
-    /// Where each node is.
-    void stageHosts(const QList<NodeChanges> &changes)
-    {
-        for (qsizetype i = 0; i < m_hosts.size(); ++i)
-            add(u"host_vars/"_s + m_hosts[i] + u"/plan.yml"_s,
-                ansibleHostVars(m_profile, m_plan, m_plan.nodes[i], changes[i]));
     }
 
     void stageClusterFolder()
@@ -200,7 +178,6 @@ private:
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
     {
         QList<BundleFile> files = unfilledBundle(m_bundles, node, changes);
-        files.append({u"das-setup/job.sh"_s, jobScript(m_profile, node)});
         Result<Zip> zip = zipOf(files, m_last);
         if (!zip)
             return tl::unexpected(zip.error());
@@ -208,11 +185,10 @@ private:
         QString diff;
         for (const FileChange &file : changes.files)
             diff += m_diffs.cachedUnifiedDiff(node.id, file).unified;
-        // A pack that was configured before brings passwords of its own along.
+        // The bundle is private, because a pack that was configured before may contain passwords.
         m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
-        add(u"bundles/"_s + host + u".service.sh"_s,
-            serviceScript(m_profile, node, changes.launcherHasRoleFlags));
+        add(u"host_vars/"_s + host + u"/plan.yml"_s, ansibleHostVars(m_profile, m_plan, node));
         return {};
     }
 
@@ -230,9 +206,9 @@ private:
 
 Result<> checkRollout(const ClusterPlan &plan)
 {
-    if (isStandalone(plan)) // its address would lead to this computer
+    if (isStandalone(plan)) // Its address would lead to this computer.
         return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
-                             "run `das-setup apply` on its host")
+                             "run `das-setup deploy --local` on its host")
                         .arg(plan.nodes.first().id));
     if (!plan.cluster.secureVault)
         return {};
@@ -241,12 +217,17 @@ Result<> checkRollout(const ClusterPlan &plan)
         "password on each host; create bundles and follow the runbook, or turn Secure Vault off"));
 }
 
-Result<> writePlaybooks(const ClusterWork &work, const QString &folder)
+Result<> writeAnsibleEngine(const QString &folder)
 {
-    AnsibleExport playbooks(work, folder, OtherPlanFiles::Refuse);
-    return playbooks.stageEmptyBundles()
-        .and_then([&] { return playbooks.place(); })
-        .map([](const WrittenExport & /*written*/) {});
+    initAnsibleResources();
+    for (const QString &name :
+         {u"ansible.cfg"_s, kStepPlaybook, u"action_plugins/das_node.py"_s, kProgressPlugin}) {
+        const QString path = folder + u'/' + name;
+        QDir().mkpath(QFileInfo(path).path()); // If this fails, writeFile() reports the reason.
+        if (Result<> written = writeFile(path, resource(name), kPublicFileMode); !written)
+            return written;
+    }
+    return {};
 }
 
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,

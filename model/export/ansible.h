@@ -5,20 +5,21 @@
 
 namespace das {
 
-/// Why the plan cannot be deployed like that: with Secure Vault somebody has to give each host
-/// the password of its keystore.
+/// Fails if Ansible cannot deploy the plan. A standalone server has no address, and with Secure
+/// Vault somebody has to enter the keystore password on each host.
 Result<> checkRollout(const ClusterPlan &plan);
 
-/// Writes what Ansible needs to roll the plan out: inventory, variables, playbooks, the
-/// bundles and cluster/. Passwords are neither needed nor written: the bundles hold placeholders,
-/// which the playbook fills in on each host from the vault file. As with writeBundles(), a failure
-/// or a stop leaves nothing behind. The settings and the vault of an earlier export of the same
-/// plan are kept.
+/// Writes everything that Ansible needs to deploy the plan: the inventory, variables, playbooks,
+/// bundles and cluster/. Passwords are neither needed nor written. The bundles contain
+/// placeholders, which the playbook fills in from the vault file. As with writeBundles(), a failed
+/// or cancelled export leaves nothing behind. The settings and the vault of an earlier export of
+/// the same plan are kept.
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
                                    const Progress &progress = {},
                                    OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
 
-/// The same without cluster/, and with bundles that change nothing: it reads no pack.
-Result<> writePlaybooks(const ClusterWork &work, const QString &folder);
+/// Writes the files that run one step of node.sh on many hosts: ansible.cfg, step.yml and the two
+/// plugins. It creates `folder` if necessary. The caller adds the inventory and the step files.
+Result<> writeAnsibleEngine(const QString &folder);
 
 } // namespace das

@@ -2,10 +2,10 @@
 
 #include "change/computechanges.h"
 #include "export/nodefiles.h"
-#include "export/nodescripts.h"
 #include "plan/databases.h"
 #include "profile/ports.h"
 #include "profile/startline.h"
+#include "support/shellquote.h"
 
 #include <yaml-cpp/yaml.h>
 
@@ -17,8 +17,8 @@ namespace das {
 
 namespace {
 
-/// Text that Ansible takes as it is: quoted, so that YAML sees no number or truth value in it, and
-/// marked where a template would be seen in it.
+/// Adds a text that Ansible must take literally. Quotes keep YAML from reading it as a number or a
+/// Boolean, and the tag !unsafe keeps Ansible from reading it as a template.
 void addText(YAML::Emitter &yaml, const QString &text)
 {
     if (text.contains(u'{'))
@@ -40,7 +40,7 @@ void addTexts(YAML::Emitter &yaml, const char *name, const QStringList &values)
     yaml << YAML::EndSeq;
 }
 
-/// A variable whose value Ansible works out.
+/// Adds a variable whose value is a Jinja expression.
 void addTemplate(YAML::Emitter &yaml, const char *name, const QString &expression)
 {
     yaml << YAML::Key << name << YAML::Value << YAML::DoubleQuoted
@@ -55,7 +55,7 @@ QByteArray document(const YAML::Emitter &yaml, const QByteArray &comment)
 const QByteArray kWrittenAnew =
     "Created by DAS Setup from the plan. Each export replaces this file.";
 
-/// A name that Ansible reads as one host: no pattern, no range, no group, no machine of its own.
+/// Returns a name that Ansible reads as one host, and not as a pattern, a group or localhost.
 QString hostNameFor(const QString &id)
 {
     static const QStringList taken{u"all"_s,          u"ungrouped"_s,   u"localhost"_s,
@@ -80,7 +80,7 @@ struct InventoryHost {
     QString name;
 };
 
-/// The nodes and their hosts in the order in which they start; those without a role come last.
+/// Returns the hosts in their start order. Nodes without a role come last.
 QList<InventoryHost> hostsInOrder(const ClusterPlan &plan)
 {
     const QStringList hosts = ansibleHosts(plan);
@@ -118,13 +118,13 @@ QStringList portLines(const ProductProfile &profile, const ClusterPlan &plan, co
     return lines;
 }
 
-/// A vault that was filled in for another plan may lack it.
+/// Returns the Jinja expression for an optional password, which an older vault may not contain.
 QString furtherPassword(const QString &name)
 {
     return u"(vault_further_passwords | default({}))['%1']"_s.arg(name);
 }
 
-/// How Ansible finds the password of a connection.
+/// Returns the Jinja expression for the password of a connection.
 QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     const QString name = passwordName(plan, connection);
@@ -133,13 +133,15 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
                : u"vault_mysql_password"_s;
 }
 
-/// Those of connections, and of accounts: one that is left empty is that of its connection.
+/// Adds the passwords of further connections and database users. A user whose password is empty
+/// gets the password of the connection.
 void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
     const QStringList further = optionalSecretNames(plan);
     if (further.isEmpty())
         return;
-    yaml << YAML::Newline << YAML::Comment("yamllint disable rule:line-length"); // by ansible-lint
+    yaml << YAML::Newline
+         << YAML::Comment("yamllint disable rule:line-length"); // For ansible-lint.
     yaml << YAML::Key << "das_further_passwords" << YAML::Value << YAML::BeginMap;
     for (const QString &name : further) {
         QString other = u"''"_s;
@@ -153,18 +155,21 @@ void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
     yaml << YAML::EndMap;
 }
 
-/// What each home remembers of the cluster.
-void addNodes(YAML::Emitter &yaml, const ClusterPlan &plan)
+/// Adds the connection variables. They are in the inventory because it has the lowest precedence,
+/// so the user's settings override them.
+void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
 {
-    yaml << YAML::Key << "das_nodes" << YAML::Value << YAML::BeginSeq;
-    for (const NodePlan &node : plan.nodes) {
-        yaml << YAML::BeginMap;
-        addVariable(yaml, "id", node.id);
-        addVariable(yaml, "address", node.ip);
-        addVariable(yaml, "home", node.home);
-        yaml << YAML::EndMap;
-    }
-    yaml << YAML::EndSeq;
+    yaml << YAML::Key << "vars" << YAML::Value << YAML::BeginMap;
+    addTemplate(yaml, "ansible_become", u"das_user | length > 0"_s);
+    if (!ssh.user.isEmpty())
+        addVariable(yaml, "ansible_user", ssh.user);
+    if (ssh.port != 0)
+        yaml << YAML::Key << "ansible_port" << YAML::Value << ssh.port;
+    if (!ssh.keyFile.isEmpty())
+        addVariable(yaml, "ansible_ssh_private_key_file", ssh.keyFile);
+    if (!ssh.jumpHost.isEmpty())
+        addVariable(yaml, "ansible_ssh_common_args", u"-J "_s + shellQuoted(ssh.jumpHost));
+    yaml << YAML::EndMap;
 }
 
 } // namespace
@@ -197,7 +202,9 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
         addVariable(yaml, "ansible_host", node.ip);
         yaml << YAML::EndMap;
     }
-    yaml << YAML::EndMap << YAML::EndMap;
+    yaml << YAML::EndMap;
+    addConnectionVariables(yaml, plan.ssh);
+    yaml << YAML::EndMap;
     addGroup(yaml, u"das_first"_s,
              nodes.isEmpty() ? QStringList() : QStringList{nodes.first().name});
     for (const Role role : allRoles()) {
@@ -214,26 +221,15 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
 
 QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString folder = profile.analyticsFolder();
     const bool hasSvn = plan.deploymentSync.kind == SyncKind::Svn;
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
     addVariable(yaml, "das_product", profile.title);
     addVariable(yaml, "das_cluster", plan.cluster.domain);
-    addVariable(yaml, "das_launcher", profile.launcher);
-    addVariable(yaml, "das_log", logFile(profile));
-    addVariable(yaml, "das_pid_file",
-                (folder.isEmpty() ? QString() : folder + u'/') + u"wso2carbon.pid"_s);
+    addVariable(yaml, "das_owner", plan.ssh.owner);
     addTexts(yaml, "das_old_java",
              profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
-    addTexts(yaml, "das_id_files", profile.traits.indexNodeIdPaths);
-    addNodes(yaml, plan);
-    // Its log tells who joins.
-    addTemplate(yaml, "das_witness", u"groups['das_first'][0]"_s);
-    addTexts(yaml, "das_hosts_lines",
-             QString::fromUtf8(hostsLines(plan)).split(u'\n', Qt::SkipEmptyParts));
     addTemplate(yaml, "das_mysql_password", u"vault_mysql_password"_s);
-    yaml << YAML::Key << "das_needs_svn_password" << YAML::Value << hasSvn;
     if (hasSvn)
         addTemplate(yaml, "das_svn_password", u"vault_svn_password"_s);
     addFurtherPasswords(yaml, plan);
@@ -261,7 +257,7 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
 }
 
 QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &plan,
-                           const NodePlan &node, const NodeChanges &changes)
+                           const NodePlan &node)
 {
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
@@ -269,12 +265,6 @@ QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &pla
     addTexts(yaml, "das_roles", roleNames(node.roles));
     addVariable(yaml, "das_home", node.home);
     addVariable(yaml, "das_address", node.ip + u':' + QString::number(node.port));
-    yaml << YAML::Key << "das_own" << YAML::Value << YAML::BeginMap;
-    addVariable(yaml, "address", node.ip);
-    addVariable(yaml, "home", node.home);
-    addVariable(yaml, "domain", plan.cluster.domain);
-    yaml << YAML::EndMap;
-    addVariable(yaml, "das_start", startCommandLine(profile, node, changes.launcherHasRoleFlags));
     addVariable(yaml, "das_unit", serviceName(node));
     addTexts(yaml, "das_ports", portLines(profile, plan, node));
     yaml << YAML::EndMap;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "change/nodechanges.h"
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
@@ -10,23 +9,23 @@
 
 namespace das {
 
-/// The name of each node of the plan as a host of Ansible, in the same order: its id, unless that
-/// would be read as something else. No two are alike, whatever their case.
+/// Returns the inventory name of each node, in the order of the plan. The name is the node's ID,
+/// unless Ansible would read that as a pattern or a group. Names are unique, ignoring case.
 QStringList ansibleHosts(const ClusterPlan &plan);
 
-/// inventory.yml: the hosts in the order in which they start, in the groups das_receiver,
-/// das_analyzer, das_indexer and das_dashboard; das_first is the one that starts first.
+/// Returns inventory.yml, with the plan's SSH settings and the hosts in their start order. Each
+/// role has a group, such as das_receiver. The group das_first contains the node that starts first.
 QByteArray ansibleInventory(const ClusterPlan &plan);
 
-/// group_vars/all/plan.yml: what is the same on every host.
+/// Returns group_vars/all/plan.yml, which contains the values that all hosts share.
 QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// group_vars/all/vault.yml: a name for each password that the plan needs; those that are not given
-/// are to be filled in.
+/// Returns group_vars/all/vault.yml, with a variable for each password that the plan needs. The
+/// variable is empty unless `secrets` contains the password.
 QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets = {});
 
-/// host_vars/HOST/plan.yml.
+/// Returns host_vars/HOST/plan.yml, which contains the values of one node.
 QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &plan,
-                           const NodePlan &node, const NodeChanges &changes);
+                           const NodePlan &node);
 
 } // namespace das

@@ -1,27 +1,53 @@
 ---
-# Stops the servers and puts back what site.yml replaced, once every node can. Files that were edited since are refused;
-# with -e das_force=true the older ones come back, and the edited ones are kept in the backup.
+# Stops all servers, and restores the files that the last deployment has replaced. If a file was edited since, no node is changed.
+# With -e das_force=true, edited files are restored too, and the backup keeps a copy of them.
 
-- name: Restore the nodes
+- name: Undo the last deployment
   hosts: das
   order: reverse_inventory
   gather_facts: false
   any_errors_fatal: true
-  become: "{{ das_user | length > 0 }}"
   vars:
-    das_goes_back: true
+    das_undo_options: "{{ ['--force'] if das_force | default(false) | bool else [] }}"
+    das_is_affected: "{{ das_last_deployment == das_newest_deployment }}"
   tasks:
-    - name: Check all hosts first
-      ansible.builtin.import_tasks: tasks/node.yml
-      vars:
-        das_task: Check for edited files
-        das_do: may_leave
-        das_milestone: reached
+    - name: Inspect the node
+      ansible.builtin.import_tasks: tasks/inspect.yml
 
-    - name: Restore the node
-      ansible.builtin.import_tasks: tasks/node.yml
-      vars:
-        das_task: Stop it and restore its files
-        das_do: leave
-        das_milestone: back
-        ansible_ssh_retries: 5
+    - name: Find the last deployment, which may not have changed every node # noqa: run-once[task]
+      ansible.builtin.set_fact:
+        das_newest_deployment: "{{ ansible_play_hosts_all | map('extract', hostvars, 'das_last_deployment') | max }}"
+      run_once: true
+
+    - name: Check for edited files
+      das_node:
+        bundle: "{{ das_bundle }}"
+        arguments: "{{ ['undo', '--check'] + das_undo_options + das_options }}"
+      check_mode: false
+      register: das_preview
+      changed_when: das_preview.rc | default(2) == 1
+      failed_when: das_preview.rc | default(2) not in [0, 1]
+      when: das_is_affected
+
+    - name: Save the run
+      ansible.builtin.import_tasks: tasks/save_run.yml
+
+    - name: Lock the node
+      das_node:
+        bundle: "{{ das_bundle }}"
+        arguments: "{{ ['lock'] + das_acquire_options + das_run_options }}"
+
+    - name: Stop the server, and restore its files
+      das_node:
+        bundle: "{{ das_bundle }}"
+        arguments: >-
+          {{ ['stop', '--job', das_attempt ~ '-undo'] + das_run_options
+             + (['--undo'] + das_undo_options + das_service_option if das_is_affected else []) }}
+
+    - name: Unlock the node
+      das_node:
+        bundle: "{{ das_bundle }}"
+        arguments: "{{ ['unlock'] + das_run_options }}"
+
+    - name: Forget the run
+      ansible.builtin.import_tasks: tasks/forget_run.yml

@@ -100,7 +100,7 @@ private slots:
         QStringList named = written->paths;
         named.sort();
         QCOMPARE(named, expected);
-        QVERIFY(named.contains(out() + u"/library/das_setup.py"_s));
+        QVERIFY(named.contains(out() + u"/action_plugins/das_node.py"_s));
     }
 
     void inventory_has_role_groups_in_start_order()
@@ -116,6 +116,31 @@ private slots:
         QCOMPARE(hostsOf(inventory, "das").size(), m_plan.nodes.size());
         QCOMPARE(textOf(inventory["all"]["children"]["das"]["hosts"]["indexer1"]["ansible_host"]),
                  m_plan.node(u"indexer1"_s)->ip);
+    }
+
+    void inventory_has_the_ssh_settings_of_the_plan()
+    {
+        m_plan.ssh.user = u"admin"_s;
+        m_plan.ssh.port = 2222;
+        m_plan.ssh.keyFile = u"/keys/das"_s;
+        m_plan.ssh.jumpHost = u"gateway"_s;
+        m_plan.ssh.owner = u"wso2"_s;
+        QVERIFY_OK(write());
+        const YAML::Node variables = yaml(u"inventory.yml"_s)["all"]["children"]["das"]["vars"];
+        QCOMPARE(textOf(variables["ansible_user"]), u"admin"_s);
+        QCOMPARE(textOf(variables["ansible_port"]), u"2222"_s);
+        QCOMPARE(textOf(variables["ansible_ssh_private_key_file"]), u"/keys/das"_s);
+        QCOMPARE(textOf(variables["ansible_ssh_common_args"]).remove(u'\''), u"-J gateway"_s);
+        QCOMPARE(textOf(yaml(u"group_vars/all/plan.yml"_s)["das_owner"]), u"wso2"_s);
+    }
+
+    void engine_consists_of_four_files()
+    {
+        QVERIFY_OK(writeAnsibleEngine(out()));
+        QCOMPARE(filesBelow(out()).keys(),
+                 (QStringList{u"action_plugins/das_node.py"_s, u"ansible.cfg"_s,
+                              u"callback_plugins/das_progress.py"_s, u"step.yml"_s}));
+        QVERIFY(!filesBelow(out()).values().contains(QByteArray()));
     }
 
     void any_node_id_becomes_a_valid_host_name_data()
@@ -160,10 +185,10 @@ private slots:
         const YAML::Node variable = yaml(u"host_vars/receiver1/plan.yml"_s)["das_home"];
         QCOMPARE(textOf(variable), home);
         const bool isTemplate = home.contains(u'{');
-        QCOMPARE(variable.Tag() == "!unsafe", isTemplate); // a quoted text is tagged "!" else
+        QCOMPARE(variable.Tag() == "!unsafe", isTemplate); // Other quoted texts have the tag "!".
     }
 
-    /// Each node has its share of the values in its home.
+    /// The hostile values are spread over the installation folders of the nodes.
     void ansible_reads_hostile_values_literally()
     {
         DAS_NEEDS_PROGRAM("ansible");
@@ -171,7 +196,7 @@ private slots:
         qsizetype next = 0;
         for (const test::HostileValue &value : test::hostileValues()) {
             if (!value.value.isValidUtf16() || value.value.contains(QChar(0xffff)))
-                continue; // refused by the rules
+                continue; // Validation refuses these values.
             NodePlan &node = m_plan.nodes[next++ % m_plan.nodes.size()];
             node.home = homes.value(node.id, u"/home"_s) + u'/' + value.value;
             homes.insert(node.id, node.home);
@@ -198,28 +223,9 @@ private slots:
         QVERIFY(!QFileInfo::exists(out() + u"/PWNED"_s));
     }
 
-    void changed_lines_are_reported_by_setting_name_without_value()
-    {
-        DAS_NEEDS_PROGRAM("ansible");
-        QVERIFY_OK(write());
-        QProcess python;
-        python.setWorkingDirectory(out());
-        python.start(u"/usr/bin/python3"_s, // the one that Ansible is installed for
-                     {u"-B"_s, u"-c"_s, uR"(
-import ansible.module_utils
-ansible.module_utils.__path__.append('module_utils')
-from ansible.module_utils.das_setup_changes import names
-print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassword a="b">x'),
-      names('a.properties', b'', b'Some.Password=[a<Secret name="x"]'))
-)"_s});
-        QVERIFY(python.waitForFinished(60'000));
-        QCOMPARE(python.readAllStandardOutput(),
-                 "['secretKey', 'SvnPassword'] ['Some.Password']\n"_ba);
-    }
-
     void bundles_are_readable_by_their_owner_only()
     {
-        QVERIFY_OK(write()); // the pack may have been configured before, with passwords
+        QVERIFY_OK(write()); // A pack that was configured before may contain passwords.
         for (const QString &host : ansibleHosts(m_plan))
             QCOMPARE(QFileInfo(out() + u"/bundles/"_s + host + u".zip"_s).permissions() &
                          (QFile::ReadGroup | QFile::ReadOther),
@@ -282,7 +288,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QVERIFY(QDir(out()).isEmpty(QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden));
     }
 
-    void bundle_scripts_refuse_password_placeholders_and_pass_shellcheck()
+    void node_script_refuses_password_placeholders()
     {
         test::samplePlanWithHomes(m_folder.path());
         QVERIFY_OK(write());
@@ -293,53 +299,11 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
             0);
         QProcess apply;
         apply.setProcessChannelMode(QProcess::MergedChannels);
-        apply.start(u"sh"_s,
-                    {bundle + u"/das-setup/apply.sh"_s, m_folder.filePath(u"homes/receiver1"_s)});
+        apply.start(u"sh"_s, {bundle + u"/das-setup/node.sh"_s, u"install"_s, u"--no-host-check"_s,
+                              m_folder.filePath(u"homes/receiver1"_s)});
         QVERIFY(apply.waitForFinished());
         QCOMPARE(apply.exitCode(), 2);
         QVERIFY(apply.readAll().contains("carbon.xml waits for its passwords"));
-        QProcess check;
-        check.start(u"shellcheck"_s, {u"-s"_s, u"sh"_s, bundle + u"/das-setup/job.sh"_s});
-        QVERIFY2(check.waitForStarted(), "shellcheck is missing: packaging/packages-test names it");
-        QVERIFY(check.waitForFinished());
-        QVERIFY2(check.exitCode() == 0, check.readAllStandardOutput().constData());
-    }
-
-    /// It was told to stop, so it would stay down.
-    void server_that_stops_too_slowly_is_restarted()
-    {
-        test::samplePlanWithHomes(m_folder.path());
-        QVERIFY_OK(write());
-        const QString bundle = m_folder.filePath(u"slow"_s);
-        QCOMPARE(
-            QProcess::execute(u"unzip"_s, {u"-q"_s, u"-o"_s, out() + u"/bundles/receiver1.zip"_s,
-                                           u"-d"_s, bundle}),
-            0);
-        const QString home = m_folder.filePath(u"homes/receiver1"_s);
-        const QString server = m_folder.filePath(u"server.sh"_s);
-        QVERIFY(QDir().mkpath(home + u"/repository/logs"_s));
-        QVERIFY_OK(
-            writeFile(server,
-                      "trap 'trap exit TERM' TERM\n" // it outlasts the first wait
-                      "cd \"${1#*=}\" && echo $$ >wso2carbon.pid\n"
-                      "echo 'WSO2 Carbon started in 1 sec' >>repository/logs/wso2carbon.log\n"
-                      "while :; do sleep 0.1; done\n",
-                      kPublicFileMode));
-        const QString start = u"sh '%1' '-Dcarbon.home=%2' >/dev/null 2>&1 &"_s.arg(server, home);
-        const QString pidFile = home + u"/wso2carbon.pid"_s;
-        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, start}), 0);
-        QTRY_VERIFY(QFileInfo(pidFile).size() > 0);
-        QProcess job;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"das_started_as"_s, start);
-        environment.insert(u"das_timeout"_s, u"2"_s);
-        job.setProcessEnvironment(environment);
-        job.start(u"sh"_s, {bundle + u"/das-setup/job.sh"_s, home, u"stop"_s});
-        QVERIFY(job.waitForFinished());
-        const QByteArray said = job.readAll();
-        const QString running = QString::fromUtf8(readFile(pidFile).value()).trimmed();
-        QCOMPARE(QProcess::execute(u"kill"_s, {u"-KILL"_s, running}), 0); // so it runs
-        QVERIFY2(job.exitCode() == 1, said.constData());
     }
 
     void large_cluster_is_exported_with_grouped_port_rows()

@@ -23,7 +23,7 @@ namespace das {
 
 namespace {
 
-// What XML, Jinja, YAML and ISO-8859-1 each trip over.
+// The passwords contain characters that are special in XML, Jinja or YAML, or not in ISO-8859-1.
 const QString kMySqlPassword = u"mysql-&<\"{{ ö€ ]]>'-secret"_s;
 const QString kSvnPassword = u"svn-$x €{% \\ &amp;-secret"_s;
 
@@ -32,12 +32,12 @@ const QString kThreeHosts = u"receiver1,receiver2,analyzer1"_s;
 struct PlaybookRun {
     int exitCode = -1;
     QByteArray output;
-    QMap<QString, int> changed; ///< of each host
+    QMap<QString, int> changed; ///< The number of changed tasks, by host.
 };
 
 } // namespace
 
-/// The sample cluster, each node a host behind its own ssh server, deployed with Ansible itself.
+/// Deploys the sample cluster with the exported playbooks. Each node has its own SSH server.
 class TestAnsible : public QObject {
     Q_OBJECT
 
@@ -46,7 +46,7 @@ class TestAnsible : public QObject {
 
     QString path(const QString &name) const { return m_cluster.path(name); }
 
-    /// The user's part of the export: settings, and the vault.
+    /// Enters the settings and the passwords, as a user would.
     void fillIn()
     {
         m_cluster.createFile(u"out/group_vars/all/settings.yml"_s,
@@ -69,12 +69,13 @@ class TestAnsible : public QObject {
     }
 
     void nameHost(const QString &host, const test::SshServer &server,
-                  const QString &python = u"/usr/bin/python3"_s) const
+                  const QString &shell = u"/bin/sh"_s) const
     {
         m_cluster.createFile(
             u"out/host_vars/"_s + host + u"/settings.yml"_s,
             "ansible_host: 127.0.0.1\nansible_port: " + QByteArray::number(server.port()) +
-                "\nansible_python_interpreter: " + python.toUtf8() + '\n');
+                "\nansible_python_interpreter: /missing\nansible_shell_executable: " +
+                shell.toUtf8() + '\n');
     }
 
     PlaybookRun run(const QString &program, const QStringList &arguments) const
@@ -99,7 +100,7 @@ class TestAnsible : public QObject {
         return result;
     }
 
-    /// Neither the passwords nor what the files make of them.
+    /// Returns true if `text` contains no password, whether escaped or not.
     static bool showsNoPassword(const QByteArray &text)
     {
         return !text.contains("mysql-&") && !text.contains("svn-$x") && !text.contains("-secret");
@@ -177,20 +178,20 @@ private slots:
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
 
-    /// Its network ends as soon as its files are in place, before it can say so.
+    /// The host loses its connection as soon as its files are installed, before the step has ended.
     void lost_host_is_reported_and_the_others_are_restored()
     {
         const auto dying = std::next(m_cluster.servers.begin());
         const QByteArray process = QByteArray::number(dying->processId());
         const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
         m_cluster.createFile(
-            u"python"_s,
-            "#!/bin/sh\nsaid=$(/usr/bin/python3 \"$@\")\nstatus=$?\ncmp -s " +
+            u"shell"_s,
+            "#!/bin/sh\n/bin/sh \"$@\"\nstatus=$?\ncmp -s " +
                 (m_plan.nodes[1].home + axis2 + u' ' + m_plan.nodes[3].home + axis2).toUtf8() +
                 " || { pkill -KILL -P " + process + "; kill -KILL " + process +
-                "; }\nprintf '%s\\n' \"$said\"\nexit $status\n");
-        QCOMPARE(::chmod(qPrintable(path(u"python"_s)), 0755), 0);
-        nameHost(u"receiver2"_s, *dying, path(u"python"_s));
+                "; }\nexit $status\n");
+        QCOMPARE(::chmod(qPrintable(path(u"shell"_s)), 0755), 0);
+        nameHost(u"receiver2"_s, *dying, path(u"shell"_s));
         const PlaybookRun lost =
             run(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
         QVERIFY(lost.exitCode != 0);
@@ -204,7 +205,8 @@ private slots:
                                                m_cluster.homeSnapshots[node.id]),
                          QString());
         }
-        // Back again; the next run brings all to the same state.
+        // The host responds again. It still has the lock, so the next test has to resume this run.
+        QVERIFY(QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
         const auto again = m_cluster.servers.emplace(m_cluster.servers.erase(dying));
         QVERIFY2(again->start(path(u"key.pub"_s)), again->output().constData());
         nameHost(u"receiver2"_s, *again);
@@ -217,6 +219,7 @@ private slots:
         QVERIFY2(first.exitCode == 0, first.output.mid(first.output.indexOf("fatal:")).constData());
         QVERIFY(showsNoPassword(first.output));
         QCOMPARE(first.changed.size(), m_plan.nodes.size());
+        QVERIFY(!QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
         const ProductProfile &profile = *profileById(m_plan.product);
         const auto pack = samplePack();
         for (const NodePlan &node : m_plan.nodes) {
@@ -251,6 +254,22 @@ private slots:
             QVERIFY2(changed == 0, second.output.constData());
     }
 
+    void lock_of_another_deployment_is_respected_until_it_is_taken_over()
+    {
+        const QString lock = m_plan.nodes[1].home + u"/das-setup-backup/deployment-lock"_s;
+        QVERIFY(QDir().mkpath(lock));
+        QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
+        m_cluster.chownToServerUser(lock);
+        QStringList arguments{u"--limit"_s, u"receiver2"_s, u"site.yml"_s};
+        const PlaybookRun refused = run(u"ansible-playbook"_s, arguments);
+        QVERIFY2(refused.exitCode != 0 && refused.output.contains("ann@laptop has not finished"),
+                 refused.output.constData());
+        arguments += {u"-e"_s, u"das_take_over=true"_s};
+        const PlaybookRun taken = run(u"ansible-playbook"_s, arguments);
+        QVERIFY2(taken.exitCode == 0, taken.output.right(900).constData());
+        QVERIFY(!QFileInfo::exists(lock));
+    }
+
     void edited_file_blocks_the_rollback_on_every_host()
     {
         const QString edited = m_plan.nodes[1].home + u"/repository/conf/registry.xml"_s;
@@ -273,6 +292,25 @@ private slots:
         QVERIFY2(back.exitCode == 0, back.output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
+    }
+
+    void missing_folder_is_unpacked_and_changed_files_restart_the_servers()
+    {
+        const QString home = m_plan.nodes[1].home;
+        QVERIFY(QDir(home).removeRecursively());
+        QStringList arguments{u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s, u"-e"_s,
+                              u"das_pack_zip="_s + path(m_plan.source)};
+        const PlaybookRun first = run(u"ansible-playbook"_s, arguments);
+        QVERIFY2(first.exitCode == 0, first.output.mid(first.output.indexOf("fatal:")).constData());
+        const QByteArray process = readFile(home + u"/wso2carbon.pid"_s).value();
+
+        arguments += {u"-e"_s, u"vault_mysql_password=another-password"_s};
+        const PlaybookRun next = run(u"ansible-playbook"_s, arguments);
+        QVERIFY2(next.exitCode == 0, next.output.mid(next.output.indexOf("fatal:")).constData());
+        QVERIFY(readFile(home + u"/wso2carbon.pid"_s).value() != process);
+        QVERIFY(readFile(home + u"/repository/conf/datasources/master-datasources.xml"_s)
+                    ->contains("another-password"));
+        QCOMPARE(m_cluster.java.runningServerCount(), 2);
     }
 };
 

@@ -1,15 +1,15 @@
 ---
-- name: Start it
-  ansible.builtin.import_tasks: node.yml
+- name: Start the server
+  das_node:
+    bundle: "{{ das_bundle }}"
+    arguments: "{{ ['start', '--job', das_attempt ~ '-start'] + das_service_option + das_run_options }}"
+  when: das_needs_start
+
+# A server logs only the members that join after it. In a resumed run, this node may therefore have logged the witness instead.
+- name: Wait for the node
+  ansible.builtin.import_tasks: join.yml
   vars:
-    das_task: Start it and wait until it has started
-    das_do: start
-    das_milestone: started
-
-- name: Wait until it joins
-  ansible.builtin.import_tasks: joined.yml
-
-- name: Stop if a node cannot be reached
-  ansible.builtin.fail:
-    msg: "{{ das_witness }} cannot be reached: the nodes behind this one stay as they are"
-  when: das_joined is unreachable
+    das_witness: "{{ das_start_witness }}"
+  when:
+    - das_needs_start and inventory_hostname != das_witness
+    - not (das_is_running and 'member=' ~ hostvars[das_witness].das_address in das_lines)
