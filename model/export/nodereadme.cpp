@@ -1,7 +1,7 @@
 #include "export/nodereadme.h"
 
+#include "export/databasesql.h"
 #include "export/nodefiles.h"
-#include "export/nodescripts.h"
 #include "export/runbooksteps.h"
 #include "export/vaultsteps.h"
 #include "plan/databaseservers.h"
@@ -11,66 +11,181 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 
-#include <algorithm>
+#include <utility>
 
 namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxHosts = 50; ///< more are not read, but copied from their file
+constexpr qsizetype kReadmeColumns = 100;
+constexpr qsizetype kMaxListedNodes = 8;
 
-QString rolesText(const NodePlan &node)
+/// Returns true if the character at `index` is a space that can become a line break without
+/// changing the meaning of the Markdown. The next line must not look like a list or a code fence.
+bool isBreakableSpace(const QString &text, qsizetype index)
 {
-    const QStringList names = roleNames(node.roles);
-    return names.isEmpty() ? u"no role"_s : names.join(u", "_s);
+    static const QRegularExpression harmlessStart(u"^(\\p{L}|`[^`]|\\d+,)"_s);
+    return text[index] == u' ' && index > 1 && text[index - 1] != u' ' &&
+           text[index - 1] != u'\\' && text.mid(index + 1).contains(harmlessStart);
 }
 
-QString introduction(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                     const NodeChanges &changes, bool isWholePack)
+/// Wraps a paragraph or a list item, and ends it with a line break. Inline code is not wrapped.
+QString wrapMarkdown(const QString &text)
 {
-    const QString content =
-        (isWholePack ? u"It contains the whole product pack, %2, with %1 changed files"_s
-                     : u"It contains %1 changed files of %2"_s)
-            .arg(QString::number(changes.files.size()), profile.title);
-    QString text =
-        u"# %1\n\n"
-        "Installs %2 (%3) of the cluster %4. %5. For the whole cluster, see `RUNBOOK.md`.\n\n"
-        "**This bundle contains passwords.** Keep it private, and delete it when the node "
-        "runs.\n\n"_s.arg(markdownText(node.id), markdownText(node.ip), rolesText(node),
-                          markdownCode(plan.cluster.domain), content);
-    for (const FileChange &file : changes.files) {
-        const QString what = file.isBinary              ? u"copied"_s
-                             : file.changes.isEmpty()   ? u"changed"_s
-                             : file.changes.size() == 1 ? u"1 value"_s
-                                                        : u"%1 values"_s.arg(file.changes.size());
-        text += u"- %1: %2\n"_s.arg(markdownCode(file.path), what);
+    const QString lineBreak = text.startsWith("- "_L1) ? u"\n  "_s : u"\n"_s;
+    QString wrapped = text;
+    qsizetype lineStart = 0;
+    qsizetype lastSpace = 0;
+    bool isInCode = false;
+    for (qsizetype index = 0; index < wrapped.size(); ++index) {
+        isInCode = isInCode != (wrapped[index] == u'`');
+        if (!isInCode && isBreakableSpace(wrapped, index))
+            lastSpace = index;
+        if (index - lineStart >= kReadmeColumns && lastSpace > lineStart) {
+            wrapped.replace(lastSpace, 1, lineBreak);
+            lineStart = lastSpace + 1;
+            index += lineBreak.size() - 1;
+        }
     }
+    return wrapped + u'\n';
+}
+
+QString codeList(QStringList names)
+{
+    for (QString &name : names)
+        name = markdownCode(name);
+    return names.join(u", "_s);
+}
+
+QString nodeList(const QStringList &ids)
+{
+    return codeList(ids.mid(0, kMaxListedNodes)) +
+           (ids.size() > kMaxListedNodes ? u" and %1 more"_s.arg(ids.size() - kMaxListedNodes)
+                                         : QString());
+}
+
+QString introduction(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+{
+    const QStringList roles = roleNames(node.roles);
+    return u"# %1\n\n"_s.arg(markdownText(node.id)) +
+           wrapMarkdown(u"This bundle sets up %1 on %2 (%3) for the cluster %4. "
+                        "It contains **passwords**: keep it private, and delete it when you are "
+                        "done."_s.arg(profile.title, markdownText(node.ip),
+                                      roles.isEmpty() ? u"no role"_s : roles.join(u", "_s),
+                                      markdownCode(plan.cluster.domain)));
+}
+
+QString requiredDatabases(const ClusterPlan &plan, const NodePlan &node)
+{
+    ClusterPlan planOfNode = plan;
+    planOfNode.nodes = {node};
+    QStringList names;
+    for (const PlannedDatabase &database : plannedDatabases(planOfNode))
+        names.append(database.name);
+    names.removeDuplicates();
+    QString text;
+    if (!names.isEmpty())
+        text += u" These databases must exist, with their tables: %1."_s.arg(codeList(names));
+    if (plan.eventStore.kind == EventStoreKind::HBase)
+        text += u" HBase must be running."_s;
+    return text.isEmpty() ? text : wrapMarkdown(u'-' + text);
+}
+
+/// Names the nodes that start before `node` and together with it, as the runbook orders them.
+QString startOrderItem(const ClusterPlan &plan, const NodePlan &node)
+{
+    QStringList earlier;
+    QStringList group;
+    for (const QList<NodePlan> &nodes : startOrder(plan)) {
+        earlier += std::exchange(group, {});
+        for (const NodePlan &member : nodes)
+            group.append(member.id);
+        if (group.contains(node.id))
+            break;
+    }
+    const QString first = group.value(0);
+    group.removeAll(node.id);
+    QString text;
+    if (!earlier.isEmpty()) {
+        text = u"- These nodes must be running first: %1."_s.arg(nodeList(earlier));
+        if (!group.isEmpty())
+            text += u" Start this node together with %1."_s.arg(nodeList(group));
+    } else if (group.isEmpty()) {
+        text = u"- This node starts first."_s;
+    } else if (first == node.id) {
+        text =
+            u"- This node starts first. Start %1 right after it, while it is still starting."_s.arg(
+                nodeList(group));
+    } else {
+        text =
+            u"- %1 starts first. Start this node right after it, while it is still starting."_s.arg(
+                markdownCode(first));
+    }
+    return wrapMarkdown(text);
+}
+
+/// Lists the jars that the bundle lacks because the plan does not name them.
+QString missingJars(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QStringList hints;
+    for (const DatabaseConnection &connection : plan.connections) {
+        if (connection.driverJar.isEmpty())
+            hints.append(wrapMarkdown(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
+                profile.driverFolder, markdownCode(connection.driverClass),
+                driverTitle(plan, connection),
+                unsupportedJdbcScheme(plan, connection).isEmpty()
+                    ? QString(connection.type->driverVersionAdvice)
+                    : QString())));
+    }
+    hints.removeDuplicates();
+    if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
+        hints.append(wrapMarkdown(u"- Copy `svnkit-all-1.8.7.wso2v1.jar` to `%1`, and "
+                                  "`trilead-ssh2-1.0.0-build215.jar` to `%2`."_s.arg(
+                                      profile.osgiBundleFolder, profile.driverFolder)));
+    return hints.join(QString());
+}
+
+QString networkItem(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
+                    bool hasHostNames)
+{
+    QStringList ports;
+    for (const EffectivePort &port : portsToOpen(profile, plan, node))
+        ports.append(QString::number(port.number));
+    ports.removeDuplicates();
+    return wrapMarkdown(u"- Open the ports %1."_s.arg(ports.join(u", "_s))) +
+           (hasHostNames ? u"- Add the lines of `das-setup/hosts` to `/etc/hosts`, or the names "
+                           "to DNS.\n"_s
+                         : QString());
+}
+
+/// With "start", the launcher appends its own -DdisableMl=false to the caller's options (facts:
+/// launcher, flags).
+QString machineLearnerHint(const ProductProfile &profile, const NodePlan &node)
+{
+    if (!startFlags(profile, node.roles).contains(u"disableMl"_s))
+        return {};
+    return wrapMarkdown(u"- To turn the machine learner off, change `NODE_PARAMS` in `%1`."_s.arg(
+        profile.launcher));
+}
+
+QString startRequirements(const ProductProfile &profile, const ClusterPlan &plan,
+                          const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
+{
+    QString text = u"\n## Before the first start\n\n"_s + requiredDatabases(plan, node) +
+                   startOrderItem(plan, node) + networkItem(profile, plan, node, hasHostNames);
+    if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
+        text += missingJars(profile, plan);
+    if (!linkCommands(profile, plan, node).isEmpty())
+        text += u"- Spark needs symbolic links. `check` shows how to create the missing ones.\n"_s;
+    text += machineLearnerHint(profile, node);
     for (const QString &note : changes.notes)
-        text += u"- Note: %1\n"_s.arg(markdownText(note));
+        text += wrapMarkdown(u"- Note: "_s + markdownText(note));
     return text;
 }
 
-QString applySteps(const NodePlan &node, bool isFromSnapshot)
-{
-    const QString first =
-        isFromSnapshot
-            ? u"This bundle changes the node's own files, and keeps their other passwords. Run"_s
-            : u"Unpack the product pack into the installation folder, but do not start it. Then "
-              "run"_s;
-    return u"\n## 1. Install the files\n\n"
-           "%3, as the server's user:\n\n"
-           "```sh\n"
-           "bundle=$(mktemp -d)\n"
-           "umask 077; unzip %1 -d \"$bundle\"\n"
-           "sh \"$bundle\"/das-setup/apply.sh %2\n"
-           "```\n\n"
-           "`apply.sh` keeps a backup in `das-setup-backup`. If somebody edited the files, it "
-           "asks for a snapshot. You can run it again at any time, also from a newer "
-           "bundle.\n"_s.arg(shellQuoted(node.id + u".zip"_s), shellHome(node), first);
-}
-
-/// The shell lines that unpack a whole pack as the home of the node.
+/// Returns the shell lines that unpack a whole pack as the installation folder of `node`.
 QString unpackLines(const NodePlan &node, const QString &topFolder)
 {
     const QString zip = shellQuoted(node.id + u".zip"_s);
@@ -87,151 +202,60 @@ QString unpackLines(const NodePlan &node, const QString &topFolder)
                                        shellQuoted(home.filePath()));
 }
 
-QString unpackSteps(const NodePlan &node, const QString &topFolder)
+/// Returns a line that runs `command` of node.sh in the current folder, with a comment.
+QString commentedCommand(const NodePlan &node, const QString &command, const QString &comment)
 {
-    return u"\n## 1. Unpack\n\n"
-           "Run as the server's user. The installation folder must not exist:\n\n"
-           "```sh\n"
-           "%1"
-           "```\n\n"
-           "All files are configured. `das-setup/manifest.json` lists the changed ones.\n"_s.arg(
-               unpackLines(node, topFolder));
+    return u"sh das-setup/node.sh %1  # %2\n"_s.arg(
+        (command + homeArgument(node)).leftJustified(7 + homeArgument(node).size()), comment);
 }
 
-/// What the bundle cannot bring along because the plan does not name it.
-QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
+QString installSteps(const NodePlan &node, const NodeChanges &changes,
+                     const std::optional<QString> &topFolder)
 {
-    QStringList hints;
-    for (const DatabaseConnection &connection : plan.connections) {
-        if (connection.driverJar.isEmpty())
-            hints.append(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
-                profile.driverFolder, markdownCode(connection.driverClass),
-                driverTitle(plan, connection),
-                unsupportedJdbcScheme(plan, connection).isEmpty()
-                    ? QString(connection.type->driverVersionAdvice)
-                    : QString()));
-    }
-    hints.removeDuplicates();
-    if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
-        hints.append(u"- Copy the SVN client libraries: `svnkit-all-1.8.7.wso2v1.jar` to `%1`, "
-                     "`trilead-ssh2-1.0.0-build215.jar` to `%2`. Or create the bundles again with "
-                     "`--fetch-jars`."_s.arg(profile.osgiBundleFolder, profile.driverFolder));
-    if (hints.isEmpty())
-        return {};
-    return u"\n## Missing jars\n\n"_s + hints.join(u'\n') + u'\n';
-}
-
-QString hostsStep(const QByteArray &lines)
-{
-    const QString head =
-        u"\n## 2. Host names\n\n"
-        "This host must resolve its own name, which `uname -n` prints. If it does not, `check.sh` "
-        "prints the line to add to `/etc/hosts`.\n"_s;
-    if (lines.isEmpty())
-        return head;
-    const QString request =
-        u"\nAdd the lines in `das-setup/hosts` to `/etc/hosts`, or the names to DNS"_s;
-    if (lines.count('\n') > kMaxHosts)
-        return head + request + u".\n"_s;
-    return head + request + u":\n\n```\n"_s + QString::fromUtf8(lines) + u"```\n"_s;
-}
-
-/// In start mode the launcher's own -DdisableMl=false comes behind the caller's (facts: launcher,
-/// flags).
-QString machineLearnerHint(const ProductProfile &profile, const NodePlan &node)
-{
-    if (!startFlags(profile, node.roles).contains(u"disableMl"_s))
-        return {};
-    return u"\nThe launcher ignores `-DdisableMl=true` with `start`. To turn the machine learner "
-           u"off, "
-           "change `NODE_PARAMS` in `%1`.\n"_s.arg(profile.launcher);
+    const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownCode(node.home);
+    QString preparation = u"Unpack the product pack as %1, but do not start it."_s.arg(folder);
+    if (topFolder)
+        preparation =
+            u"The bundle contains the whole product. %1 must not exist yet."_s.arg(folder);
+    else if (changes.unchangedFiles)
+        preparation =
+            u"The bundle changes the files in %1, and keeps their other passwords."_s.arg(folder);
+    QString text = u"\n## Install and start\n\n"_s +
+                   wrapMarkdown(preparation + u" Run as the server's user:"_s) + u"\n```sh\n"_s;
+    text += topFolder ? unpackLines(node, *topFolder) + u"cd %1\n"_s.arg(shellHome(node))
+                      : u"umask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
+                            shellQuoted(node.id + u".zip"_s), shellQuoted(node.id));
+    text += commentedCommand(node, u"check"_s, u"lists what this host lacks"_s);
+    if (!topFolder)
+        text += commentedCommand(node, u"install"_s, u"shows the changes, asks, keeps a backup"_s);
+    return text + commentedCommand(node, u"start"_s, u"waits until the server has started"_s) +
+           u"```\n"_s;
 }
 
 QString vaultStep(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {
     if (!plan.cluster.secureVault)
         return {};
-    return u"\n## Encrypt the passwords\n\n"
-           "First replace the default key, as described in section 4 of `RUNBOOK.md`: a new key "
-           "cannot decrypt the passwords later. Then run this before the first start:\n\n"
-           "```sh\n%1\n```\n"_s.arg(cipherToolCommand(profile, shellHome(node))) +
-           vaultHint(profile, plan);
+    return u'\n' +
+           wrapMarkdown(u"**Secure Vault:** before `start`, install the cluster's own keystores, "
+                        "because a new key cannot decrypt the passwords. Then encrypt them as "
+                        "below. Each start needs the keystore password in the file `password-tmp` "
+                        "in that folder, which the server deletes. A service needs it in "
+                        "`password-persist`. Afterwards, `undo` needs `--force`."_s) +
+           u"\n```sh\n(%1)\n```\n"_s.arg(cipherToolCommand(profile, shellHome(node)));
 }
 
-QString startStep(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                  const NodeChanges &changes, const QString &bundle)
+QString laterSteps(const ProductProfile &profile, const NodePlan &node, bool isWholePack)
 {
-    const QString vaultHint = vaultStartHint(profile, plan);
-    return u"\n## 3. Start\n\n"
-           "Check whether this host is ready:\n\n"
-           "```sh\nsh %5/das-setup/check.sh %2\n```\n\n"
-           "Create %1the shared databases first, and start the nodes in order, as described in "
-           "`RUNBOOK.md`. Start the server as the owner of the installation folder:\n\n"
-           "```sh\ncd %2\n%3\n```\n\n"
-           "The log is `%4`.\n"_s.arg(
-               node.database.isEmpty() ? QString()
-                                       : u"the database %1 and "_s.arg(markdownCode(node.database)),
-               shellHome(node), startCommandLine(profile, node, changes.launcherHasRoleFlags),
-               logFile(profile), bundle) +
-           (vaultHint.isEmpty() ? QString() : u'\n' + vaultHint) +
-           machineLearnerHint(profile, node);
-}
-
-QString rebootStep(const ClusterPlan &plan, const NodePlan &node, const QString &bundle)
-{
-    const QString vault = plan.cluster.secureVault
-                              ? u" Save the keystore password in the file `password-persist`."_s
-                              : QString();
-    return u"\n## 4. Start at boot\n\n"
-           "This makes the server a systemd service that runs as the owner of the installation "
-           "folder. "
-           "Root runs the script, so use a copy that the server's user cannot have changed:\n\n"
-           "```sh\nsudo sh %1/das-setup/service.sh %2\n```\n\n"
-           "From then on, use `sudo systemctl start %3` and `stop`. `journalctl -u %3` shows the "
-           "launcher's output.%4 To remove the service, add `--remove`.\n"_s.arg(
-               bundle, shellHome(node), serviceName(node), vault);
-}
-
-QString portsTable(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
-{
-    QString table = u"\n## Ports to open\n\n"
-                    "They include the port offset %1.\n\n"
-                    "| port | who connects | what |\n| --- | --- | --- |\n"_s.arg(node.portOffset);
-    for (const EffectivePort &port : portsToOpen(profile, plan, node))
-        table +=
-            u"| %1 | %2 | %3 |\n"_s.arg(QString::number(port.number), markdownText(port.peerKind),
-                                        markdownText(port.description));
-    return table;
-}
-
-QString sparkLinks(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                   bool isWholePack)
-{
-    const QStringList commands = linkCommands(profile, plan, node);
-    if (commands.isEmpty())
-        return {};
-    const QString how =
-        isWholePack ? u"Before the start, run as root:"_s
-                    : u"If `apply.sh` has no permission to create the links, run as root:"_s;
-    return u"\n## Symbolic links\n\n"
-           "Spark uses the same paths on every analyzer. On this host they must lead to this "
-           "node's installation folder. %1\n\n"
-           "```sh\n%2\n```\n"_s.arg(how, commands.join(u'\n'));
-}
-
-QString undoSection(const ClusterPlan &plan, const NodePlan &node, bool isWholePack)
-{
-    if (isWholePack)
-        return u"\n## Undo\n\n"
-               "Stop the server and delete its installation folder. Databases are not deleted.\n"_s;
-    return u"\n## Undo\n\n"
-           "Stop the server, then run:\n\n"
-           "```sh\nsh \"$bundle\"/das-setup/rollback.sh %1\n```\n\n"
-           "It restores the files as they were before the last deployment. If files were edited "
-           "since, it needs `--force` as first argument and keeps a copy of them. Databases are "
-           "not "
-           "deleted.\n"_s.arg(shellHome(node)) +
-           vaultRestoreHint(plan);
+    const QString undo = isWholePack
+                             ? u"To undo the installation, stop the server and delete the folder."_s
+                             : u"After `stop`, `undo` restores the previous files."_s;
+    return u"\n## Later\n\n"_s +
+           wrapMarkdown(u"In the installation folder, run `sh das-setup/node.sh` with `status`, "
+                        "`stop` or `restart`. %1 The log is `%2`."_s.arg(undo, logFile(profile))) +
+           wrapMarkdown(u"To start the server at boot, run this beside the zip. Root must run only "
+                        "a copy that root unzipped:"_s) +
+           u"\n```sh\n%1\n```\n"_s.arg(serviceCommands(node));
 }
 
 } // namespace
@@ -240,17 +264,10 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
                    const NodeChanges &changes, const QByteArray &hosts,
                    const std::optional<QString> &topFolder)
 {
-    const bool isWholePack = topFolder.has_value();
-    const QString bundle = isWholePack ? shellHome(node) : u"\"$bundle\""_s;
-    return introduction(profile, plan, node, changes, isWholePack) +
-           (isWholePack ? unpackSteps(node, *topFolder)
-                        : applySteps(node, changes.unchangedFiles.has_value())) +
-           (changes.unchangedFiles || !node.templateNodeId.isEmpty() ? QString()
-                                                                     : jarHints(profile, plan)) +
-           hostsStep(hosts) + vaultStep(profile, plan, node) +
-           startStep(profile, plan, node, changes, bundle) + rebootStep(plan, node, bundle) +
-           portsTable(profile, plan, node) + sparkLinks(profile, plan, node, isWholePack) +
-           undoSection(plan, node, isWholePack);
+    return introduction(profile, plan, node) +
+           startRequirements(profile, plan, node, changes, !hosts.isEmpty()) +
+           installSteps(node, changes, topFolder) + vaultStep(profile, plan, node) +
+           laterSteps(profile, node, topFolder.has_value());
 }
 
 } // namespace das

@@ -10,9 +10,12 @@
 
 namespace das {
 
-/// das-setup/README.md of one node, with the plan's hostsLines(), in a bundle or, with a top
-/// folder, in a whole pack that has it (empty: its files stand at the top). English whatever the
-/// language of the program: a bundle is the same bytes for the same plan.
+/// Returns das-setup/README.md for `node`. It fits one screen and refers to no other document,
+/// because the node's administrator gets only the bundle.
+///
+/// `hosts` is the result of hostsLines(). `topFolder` is set for a whole pack, and is empty if the
+/// pack's files are at the top of the zip. The text is always English, so that a plan always gives
+/// the same bundle.
 QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
                    const NodeChanges &changes, const QByteArray &hosts,
                    const std::optional<QString> &topFolder = {});

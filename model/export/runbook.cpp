@@ -112,8 +112,8 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
            "%3- %4 in `%2`. The bundle contains it if the plan contains the jar.\n"
            "- Open ports, as in `ports.csv`.\n"
            "- The same new keystores and administrator password on all nodes: section 4.\n\n"
-           "To find out what is missing, run `das-setup/check.sh` from each bundle on its "
-           "node.\n\n"
+           "To find out what is missing, run `sh das-setup/node.sh check` from each bundle "
+           "on its node.\n\n"
            "Other servers:\n\n"_s.arg(
                profile.traits.indexNodeIdPaths.isEmpty()
                    ? QString()
@@ -225,24 +225,41 @@ QString configuration(const ClusterPlan &plan, const QList<RunbookStep> &steps)
     return u"\n"
            "## 3. Configure every node\n\n"
            "Stop the server. Run the commands as the server's user, in the folder of the "
-           "zip. `apply.sh` rejects files that somebody edited. You can run it again at any "
+           "zip. `install` rejects files that somebody edited. You can run it again at any "
            "time.\n\n"
            "For a whole pack (`bundle --full`), follow its `das-setup/README.md` instead.\n"_s +
            sections(plan, steps, {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
 }
 
+/// Lists the launcher's command line of each node, for administrators with their own init scripts.
+QString launcherCommands(const ProductProfile &profile, const ClusterPlan &plan,
+                         const QList<NodeChanges> &changes)
+{
+    QString text = u"\n### Start without node.sh\n\n"
+                   "`node.sh start` runs these commands in the installation folder. Use them if "
+                   "you start the servers in another way.\n\n"_s;
+    for (const NodePlan &node : plan.nodes) {
+        const auto found = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
+        const bool hasRoleFlags = found != changes.end() && found->launcherHasRoleFlags;
+        text += u"- %1: %2\n"_s.arg(markdownText(node.id),
+                                    markdownCode(startCommandLine(profile, node, hasRoleFlags)));
+    }
+    return text;
+}
+
 QString start(const ProductProfile &profile, const ClusterPlan &plan,
-              const QList<RunbookStep> &steps)
+              const QList<RunbookStep> &steps, const QList<NodeChanges> &changes)
 {
     QString text =
         u"\n"
         "## 5. Start\n\n"
-        "Start each server as the owner of its installation folder. Root runs `service.sh`, so use "
-        "a copy of it that the server's user cannot have changed.\n\n"
-        "Start the nodes of one step together, in this order. Do not wait until the first "
-        "one has started%1.\n"_s.arg(profile.traits.startupWaitsForPeers
-                                         ? u": it waits for the second one of its role"_s
-                                         : QString());
+        "Run the commands as the server's user, in the folder of the zip. Root must run `node.sh` "
+        "only from a copy that root unzipped.\n\n"
+        "Follow the steps in this order. `node.sh start` returns when its server has started. "
+        "Within a step, start the next node before that, in another terminal%1.\n"_s.arg(
+            profile.traits.startupWaitsForPeers
+                ? u": a server waits for the second one of its role"_s
+                : QString());
     if (const std::optional<Role> role = plan.cluster.wellKnownMembers)
         text += u"\n"
                 "Only nodes with the role %1 are well-known members. One of them must be running "
@@ -250,9 +267,9 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
                     roleName(*role));
     if (const QString hint = vaultStartHint(profile, plan); !hint.isEmpty())
         text += u'\n' + hint;
-    return text +
-           sections(plan, steps,
-                    {RunbookTopic::Start, RunbookTopic::Service, RunbookTopic::Clients}) +
+    return text + sections(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
+           launcherCommands(profile, plan, changes) +
+           sections(plan, steps, {RunbookTopic::Clients}) +
            u"\nFor clients and load balancers, see `clients.md`.\n"_s;
 }
 
@@ -304,15 +321,15 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
            "start the second node of this role; if it runs, restart this one |\n"_s;
 }
 
-QString undoSection(const ProductProfile &profile, const ClusterPlan &plan)
+QString undoSection(const ClusterPlan &plan)
 {
     QString text = u"\n## 7. Undo\n\n"
-                   "`rollback.sh` restores the files as they were before the last deployment. If "
-                   "files were edited since, it needs `--force` as first argument and keeps a copy "
-                   "of them. Databases are never deleted.\n\n"
+                   "`node.sh undo` restores the files as they were before the last deployment. If "
+                   "files were edited since, it needs `--force` and keeps a copy of them. "
+                   "Databases are never deleted.\n\n"
                    "A whole pack has no backup: remove its installation folder instead.\n"_s +
                    vaultRestoreHint(plan);
-    for (const NodeCommand &command : restoreCommands(profile, plan))
+    for (const NodeCommand &command : restoreCommands(plan))
         text += commandBlock(plan, command);
     return text;
 }
@@ -413,11 +430,11 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
                 const QList<NodeChanges> &changes)
 {
     const EnglishTextScope english;
-    const QList<RunbookStep> steps = runbookSteps(profile, plan, changes);
+    const QList<RunbookStep> steps = runbookSteps(profile, plan);
     return nodesTable(profile, plan) + prerequisites(profile, plan) +
            databases(profile, plan, steps) + configuration(plan, steps) +
-           replaceDefaults(profile, plan, steps) + start(profile, plan, steps) +
-           goodLog(profile, plan) + undoSection(profile, plan) + renewCertificate(profile, plan);
+           replaceDefaults(profile, plan, steps) + start(profile, plan, steps, changes) +
+           goodLog(profile, plan) + undoSection(plan) + renewCertificate(profile, plan);
 }
 
 QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)

@@ -16,12 +16,10 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxCommandLength = 85; ///< what is longer is in a script of the bundle
-
-/// Where a node's bundle is unpacked, for the way there and back.
-QString unpackedBundle(const NodePlan &node)
+/// Returns the shell command that runs `command` of node.sh in the unzipped bundle of `node`.
+QString bundleScriptCommand(const NodePlan &node, const QString &command)
 {
-    return shellQuoted(node.id);
+    return u"sh %1/das-setup/node.sh %2%3"_s.arg(shellQuoted(node.id), command, homeArgument(node));
 }
 
 /// The same command on each of these nodes.
@@ -48,11 +46,12 @@ RunbookStep prepareNodes(const ProductProfile &profile, const ClusterPlan &plan)
     }
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
         needs.append(Text::tr("SVN client libraries, as README.md of each bundle describes"));
-    return {RunbookTopic::Nodes,
-            Text::tr("Prepare each node"),
-            Text::tr("To see what is missing, copy the bundle to the node and run its check.sh."),
-            {},
-            needs.join(u'\n')};
+    return {
+        RunbookTopic::Nodes,
+        Text::tr("Prepare each node"),
+        Text::tr("To see what is missing, unzip the bundle on the node and run \"node.sh check\"."),
+        {},
+        needs.join(u'\n')};
 }
 
 /// The servers cannot make it in the root of HDFS, which is its superuser's (facts: event store,
@@ -82,12 +81,11 @@ RunbookStep makeDatabases(const ClusterPlan &plan)
 RunbookStep putBundles(const ClusterPlan &plan)
 {
     return {RunbookTopic::Files, Text::tr("Install the bundles"),
-            Text::tr("Copy each zip to its node, then run this there. apply.sh keeps a backup."),
+            Text::tr("Copy each zip to its node, then run this there. It keeps a backup."),
             onEach(plan.nodes, [](const NodePlan &node) {
-                const QString home = node.home.isEmpty() ? u' ' + shellHome(node) : QString();
-                return u"umask 077; unzip -q %1 -d %2 && sh %2/das-setup/apply.sh"_s.arg(
-                           shellQuoted(node.id + u".zip"_s), unpackedBundle(node)) +
-                       home;
+                return u"umask 077; unzip -q %1 -d %2 && %3"_s.arg(
+                    shellQuoted(node.id + u".zip"_s), shellQuoted(node.id),
+                    bundleScriptCommand(node, u"install"_s));
             })};
 }
 
@@ -115,7 +113,7 @@ RunbookStep createLinks(const ProductProfile &profile, const ClusterPlan &plan)
             commands.append({node.id, lines.join(u'\n')});
     }
     return {RunbookTopic::Link, Text::tr("Create the symbolic links"),
-            Text::tr("Only needed if apply.sh has no permission to create them. Run as root."),
+            Text::tr("Only needed if node.sh has no permission to create them. Run as root."),
             commands};
 }
 
@@ -136,10 +134,7 @@ RunbookStep makeServices(const ClusterPlan &plan)
     if (plan.cluster.secureVault)
         note += u' ' + Text::tr("Save the keystore password in the file password-persist.");
     return {RunbookTopic::Service, Text::tr("Start the servers at boot"), note,
-            onEach(plan.nodes, [](const NodePlan &node) {
-                return u"sudo sh %1/das-setup/service.sh %2"_s.arg(unpackedBundle(node),
-                                                                   shellHome(node));
-            })};
+            onEach(plan.nodes, serviceCommands)};
 }
 
 QString groupTitle(const QList<NodePlan> &group)
@@ -186,8 +181,7 @@ QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool is
 
 } // namespace
 
-QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<NodeChanges> &changes)
+QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<RunbookStep> steps{
         prepareNodes(profile, plan),
@@ -198,19 +192,13 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
         {RunbookTopic::Names,
          Text::tr("Add the host names"),
          Text::tr("Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its "
-                  "own name, check.sh prints one more line."),
+                  "own name, \"node.sh check\" prints one more line."),
          {},
          QString::fromUtf8(hostsLines(plan))},
         createLinks(profile, plan),
         encryptPasswords(profile, plan)};
-    const auto startCommand = [&](const NodePlan &node) {
-        const auto of = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
-        const QString line = u"cd %1 && %2"_s.arg(
-            shellHome(node),
-            startCommandLine(profile, node, of != changes.end() && of->launcherHasRoleFlags));
-        return line.size() <= kMaxCommandLength || node.home.isEmpty()
-                   ? line
-                   : u"sh %1/das-setup/start.sh"_s.arg(unpackedBundle(node));
+    const auto startCommand = [](const NodePlan &node) {
+        return bundleScriptCommand(node, u"start"_s);
     };
     bool isFirst = true;
     for (const QList<NodePlan> &group : startOrder(plan))
@@ -224,12 +212,23 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
     return steps;
 }
 
-QList<NodeCommand> restoreCommands(const ProductProfile &profile, const ClusterPlan &plan)
+QList<NodeCommand> restoreCommands(const ClusterPlan &plan)
 {
-    return onEach(plan.nodes, [&profile](const NodePlan &node) {
-        return u"(cd %1 && sh %2 stop)\nsh %3/das-setup/rollback.sh %1"_s.arg(
-            shellHome(node), profile.launcher, unpackedBundle(node));
+    return onEach(plan.nodes, [](const NodePlan &node) -> QString {
+        return bundleScriptCommand(node, u"stop"_s) + u'\n' + bundleScriptCommand(node, u"undo"_s);
     });
+}
+
+QString homeArgument(const NodePlan &node)
+{
+    return node.home.isEmpty() ? u' ' + shellHome(node) : QString();
+}
+
+QString serviceCommands(const NodePlan &node)
+{
+    return u"sudo unzip -qoj %1 '*das-setup/node.sh' -d %2\nsudo sh %2/node.sh service%3"_s.arg(
+        shellQuoted(node.id + u".zip"_s), shellQuoted(u"/root/"_s + serviceName(node)),
+        homeArgument(node));
 }
 
 QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "change/nodechanges.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 
@@ -43,14 +42,20 @@ struct RunbookStep {
     bool operator==(const RunbookStep &) const = default;
 };
 
-/// How the cluster is brought up, in order; a step that this plan does not need is left out. The
-/// runbook and the wizard show it, and the playbooks of the deployment do it. Of `changes` only
-/// matters which launchers carry the start flags.
-QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<NodeChanges> &changes);
+/// Returns the steps that set up and start the cluster, in order, without those that the plan does
+/// not need. The runbook and the wizard show them.
+QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The commands that stop each server and take its bundle back.
-QList<NodeCommand> restoreCommands(const ProductProfile &profile, const ClusterPlan &plan);
+/// Returns the commands that stop each server and undo the installation of its bundle.
+QList<NodeCommand> restoreCommands(const ClusterPlan &plan);
+
+/// Returns the last argument of node.sh with a leading space. It is empty if the plan contains the
+/// installation folder, which is then the script's default.
+QString homeArgument(const NodePlan &node);
+
+/// Returns the shell lines that make the server a systemd service. Root unzips its own copy of
+/// node.sh, because the server's user could have changed any other copy.
+QString serviceCommands(const NodePlan &node);
 
 /// Returns the shell commands that create the symbolic links that Spark needs on `node`: the link
 /// of the plan, and the installation folders of the other analyzers. Other nodes need none.

@@ -44,7 +44,7 @@ QString vaultStartHint(const ProductProfile &profile, const ClusterPlan &plan)
 QString vaultRestoreHint(const ClusterPlan &plan)
 {
     return plan.cluster.secureVault
-               ? u"\n`ciphertool.sh` edits files, so `rollback.sh` needs `--force` here.\n"_s
+               ? u"\n`ciphertool.sh` edits files, so `node.sh undo` needs `--force` here.\n"_s
                : QString();
 }
 

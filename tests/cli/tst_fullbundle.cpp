@@ -86,7 +86,8 @@ private slots:
                                      product + u"/das-setup/README.md"_s});
             QVERIFY(unzip.waitForFinished());
             const QString readme = QString::fromUtf8(unzip.readAllStandardOutput());
-            const QString lines = readme.section(u"```sh\n"_s, 1, 1).section(u"```"_s, 0, 0);
+            const QString lines =
+                readme.section(u"```sh\n"_s, 1, 1).section(u"sh das-setup/node.sh"_s, 0, 0);
             QVERIFY(runIn(path(u"out"_s), u"sh"_s, {u"-ec"_s, lines}));
         }
         const CliRun after = runCliCommand({u"diff"_s, file});

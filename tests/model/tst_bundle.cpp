@@ -1,6 +1,7 @@
 #include "change/computechanges.h"
 #include "export/bundle.h"
 #include "export/databasesql.h"
+#include "export/nodefiles.h"
 #include "export/nodereadme.h"
 #include "export/runbook.h"
 #include "export/samplepackzip.h"
@@ -242,8 +243,8 @@ private slots:
         for (const FileChange &file : changes.files)
             QCOMPARE(fileOf(files, file.path), file.after);
         const QByteArray readme = fileOf(files, u"das-setup/README.md"_s);
-        QVERIFY(readme.contains("apply.sh " + node.home.toUtf8()));
-        QVERIFY(readme.contains("-receiverNode start"));
+        QVERIFY(readme.contains("sh das-setup/node.sh install"));
+        QVERIFY(readme.contains(node.home.toUtf8()));
         QVERIFY(fileOf(files, u"das-setup/hosts"_s).contains("192.0.2.167 hbase1.example.com\n"));
         const QJsonObject manifest =
             QJsonDocument::fromJson(fileOf(files, u"das-setup/manifest.json"_s)).object();
@@ -255,15 +256,37 @@ private slots:
         QCOMPARE(listed[0][u"after"_s].toString().size(), 64);
     }
 
-    void readme_omits_more_than_fifty_host_names()
+    void readme_fits_one_screen_and_needs_no_runbook()
     {
-        const auto readmeWith = [&](int names) {
-            return nodeReadme(profile(), m_plan, m_plan.nodes.first(), m_changes.first(),
-                              QByteArray("10.9.9.9 das.example.com\n").repeated(names), {});
+        for (const bool hasVault : {false, true}) {
+            ClusterPlan plan = m_plan;
+            plan.cluster.secureVault = hasVault;
+            for (const NodePlan &node : plan.nodes) {
+                for (const std::optional<QString> &top : {std::optional<QString>(), {u"das"_s}}) {
+                    const QString readme =
+                        nodeReadme(profile(), plan, node, {}, hostsLines(plan), top);
+                    QVERIFY2(readme.count(u'\n') <= (hasVault ? 54 : 44), qPrintable(readme));
+                    for (const QString &line : readme.split(u'\n'))
+                        QVERIFY2(line.size() <= 100, qPrintable(line));
+                    QVERIFY(!readme.contains("runbook"_L1, Qt::CaseInsensitive));
+                }
+            }
+        }
+    }
+
+    void readme_names_its_databases_and_the_nodes_that_start_first()
+    {
+        const auto readmeOf = [this](const QString &id) {
+            return nodeReadme(profile(), m_plan, *m_plan.node(id), {}, {}).simplified();
         };
-        QVERIFY(readmeWith(50).contains(", or the names to DNS:\n\n```\n10.9.9.9 das"_L1));
-        QVERIFY(readmeWith(51).contains(", or the names to DNS.\n"_L1));
-        QVERIFY(!readmeWith(51).contains("10.9.9.9"_L1));
+        QVERIFY(readmeOf(u"receiver1"_s).contains("This node starts first. Start `receiver2`"_L1));
+        QVERIFY(readmeOf(u"receiver2"_s).contains("`receiver1` starts first."_L1));
+        const QString readme = readmeOf(u"indexer2"_s);
+        QVERIFY(readme.contains("running first: `receiver1`, `receiver2`, `analyzer1`, "
+                                "`analyzer2`. Start this node together with `indexer1`."_L1));
+        QVERIFY(readme.contains(m_plan.node(u"indexer2"_s)->database));
+        QVERIFY(readme.contains(m_plan.databases.users.name));
+        QVERIFY(!readme.contains(m_plan.node(u"indexer1"_s)->database));
     }
 
     void readme_of_a_mixed_node_explains_node_params_data()
@@ -285,7 +308,8 @@ private slots:
         const ClusterPlan plan = samplePlan(pattern, product);
         const ProductProfile &profile = *profileById(product);
         const QString readme = nodeReadme(profile, plan, plan.nodes.first(), {}, {});
-        QVERIFY(readme.contains(startCommandLine(profile, plan.nodes.first(), false)));
+        QVERIFY(runbook(profile, plan, {})
+                    .contains(startCommandLine(profile, plan.nodes.first(), false)));
         QCOMPARE(readme.contains(u"change `NODE_PARAMS` in `bin/wso2server.sh`"_s), tells);
     }
 
@@ -388,11 +412,11 @@ private slots:
             fileOf(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         for (const NodePlan &node : m_plan.nodes) {
             const QByteArray id = node.id.toUtf8();
-            const QByteArray home = node.home.toUtf8();
-            for (const QByteArray &line : {"umask 077; unzip -q " + id + ".zip -d " + id +
-                                               " && sh " + id + "/das-setup/apply.sh\n",
-                                           "(cd " + home + " && sh bin/wso2server.sh stop)",
-                                           "sh " + id + "/das-setup/rollback.sh " + home})
+            const QByteArray script = "sh " + id + "/das-setup/node.sh ";
+            for (const QByteArray &line :
+                 {"umask 077; unzip -q " + id + ".zip -d " + id + " && " + script + "install\n",
+                  script + "start\n", script + "stop\n" + script + "undo\n",
+                  "sudo sh /root/das-" + id + "/node.sh service\n"})
                 QVERIFY2(runbook.contains('\n' + line), line.constData());
         }
     }

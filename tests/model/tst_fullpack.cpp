@@ -145,9 +145,8 @@ private slots:
         for (const NodeChanges &node : changesOf(zip)) {
             const QString full = out() + u'/' + node.nodeId + u".zip"_s;
             QStringList changed;
-            QStringList added{kTop + u"das-setup/README.md"_s,  kTop + u"das-setup/check.sh"_s,
-                              kTop + u"das-setup/hosts"_s,      kTop + u"das-setup/manifest.json"_s,
-                              kTop + u"das-setup/service.sh"_s, kTop + u"das-setup/start.sh"_s};
+            QStringList added{kTop + u"das-setup/README.md"_s, kTop + u"das-setup/hosts"_s,
+                              kTop + u"das-setup/manifest.json"_s, kTop + u"das-setup/node.sh"_s};
             for (const FileChange &file : node.files)
                 (file.isNew ? added : changed).append(kTop + file.path);
             changed.sort();
@@ -188,7 +187,7 @@ private slots:
         const test::ZipDifference difference = test::compareZips(zip, out() + u"/receiver1.zip"_s);
         QVERIFY(difference.hasSameOrderAndComment);
         QCOMPARE(difference.changedEntryNames.size() + difference.addedEntryNames.size(),
-                 changesOf(zip).first().files.size() + 6);
+                 changesOf(zip).first().files.size() + 4);
         QVERIFY(unzipped({u"-p"_s, out() + u"/receiver1.zip"_s, kTop + u"long.bin"_s}) ==
                 "in the long form");
     }
@@ -253,8 +252,7 @@ private slots:
         const test::ZipDifference difference =
             test::compareZips(source, out() + u"/receiver1.zip"_s);
         QCOMPARE(difference.addedEntryNames, QStringList());
-        QCOMPARE(difference.changedEntryNames, (QStringList{kTop + u"das-setup/README.md"_s,
-                                                            kTop + u"das-setup/manifest.json"_s}));
+        QCOMPARE(difference.changedEntryNames, QStringList{kTop + u"das-setup/manifest.json"_s});
     }
 
     void damaged_entry_is_reported()
@@ -279,10 +277,10 @@ private slots:
         QTest::newRow("home of the pack's own name")
             << u"/srv/a b/wso2das-3.0.0/"_s
             << QByteArray(
-                   "umask 077; mkdir -p '/srv/a b' && unzip receiver1.zip -d '/srv/a b'\n```");
+                   "umask 077; mkdir -p '/srv/a b' && unzip receiver1.zip -d '/srv/a b'\ncd ");
         QTest::newRow("home of another name")
             << u"/srv/das"_s
-            << QByteArray("unzip receiver1.zip -d /srv\nmv /srv/wso2das-3.0.0 /srv/das\n```");
+            << QByteArray("unzip receiver1.zip -d /srv\nmv /srv/wso2das-3.0.0 /srv/das\ncd ");
         QTest::newRow("no home") << QString()
                                  << QByteArray(
                                         "unzip receiver1.zip\nDAS_HOME=$PWD/wso2das-3.0.0\n");
@@ -297,8 +295,8 @@ private slots:
         const QByteArray readme =
             unzipped({u"-p"_s, out() + u"/receiver1.zip"_s, kTop + u"das-setup/README.md"_s});
         QVERIFY2(readme.contains(lines), readme.constData());
-        QVERIFY(readme.contains("## 3. Start"));
-        QVERIFY(!readme.contains("apply.sh") && !readme.contains("rollback.sh"));
+        QVERIFY(readme.contains("sh das-setup/node.sh start"));
+        QVERIFY(!readme.contains("node.sh install") && !readme.contains("`undo`"));
     }
 
     void pack_is_private_from_the_first_byte()

@@ -415,7 +415,7 @@ private slots:
         const QString readme =
             nodeReadme(profile, plan, node, *changes, hostsLines(plan), std::nullopt);
         QVERIFY(book.contains(u"cd "_s + node.home + call));
-        QVERIFY(readme.contains(u"cd "_s + node.home + call));
+        QVERIFY(readme.contains(u"cd "_s + node.home + call.chopped(1)));
         QVERIFY(book.contains(u"password-tmp"_s) && readme.contains(u"password-tmp"_s));
         plan.cluster.secureVault = false;
         QVERIFY(!runbook(profile, plan, {*changes}).contains(u"ciphertool"_s));

@@ -47,7 +47,7 @@ const RunbookStep *stepCalled(const QList<RunbookStep> &steps, const QString &ti
 QList<RunbookStep> stepsOf(const ClusterPlan &plan)
 {
     const ProductProfile &profile = *profileById(plan.product);
-    return runbookSteps(profile, plan, predictStartScriptChanges(profile, plan));
+    return runbookSteps(profile, plan);
 }
 
 bool goToPage(test::WizardDriver &driver)
@@ -159,10 +159,11 @@ void TestRunbookPage::dashboard_of_3_0_0_needs_no_flags()
     const QList<RunbookStep> steps = stepsOf(plan);
     const RunbookStep *step = stepCalled(steps, u"Start the dashboard"_s);
     QVERIFY(step != nullptr);
-    const NodePlan *node = plan.node(u"dashboard"_s);
-    const QList<NodeCommand> expected{
-        {u"dashboard"_s, u"cd "_s + shellHome(*node) + u" && sh bin/wso2server.sh start"_s}};
+    const QList<NodeCommand> expected{{u"dashboard"_s, u"sh dashboard/das-setup/node.sh start"_s}};
     QCOMPARE(step->commands, expected);
+    const ProductProfile &profile = *profileById(plan.product);
+    QVERIFY(runbook(profile, plan, predictStartScriptChanges(profile, plan))
+                .contains(u"- dashboard: `sh bin/wso2server.sh start`\n"_s));
 }
 
 void TestRunbookPage::unneeded_step_is_omitted()

@@ -80,9 +80,7 @@ void RunbookPage::load(const ClusterPlan &plan)
     const bool isReady = profile != nullptr && !plan.nodes.isEmpty();
     for (const auto *name : {"copyRunbookButton", "saveRunbookButton"})
         findChild<QPushButton *>(QLatin1StringView(name))->setEnabled(isReady);
-    const QList<RunbookStep> steps =
-        isReady ? runbookSteps(*profile, plan, predictStartScriptChanges(*profile, plan))
-                : QList<RunbookStep>();
+    const QList<RunbookStep> steps = isReady ? runbookSteps(*profile, plan) : QList<RunbookStep>();
     if (m_shown == nullptr || steps != m_steps)
         showSteps(steps);
 }
