@@ -2,7 +2,7 @@
 
 #include "cli/secretsource.h"
 #include "plan/planjson.h"
-#include "rollout/remoteimport.h"
+#include "remote/remoteimport.h"
 #include "support/text.h"
 #include "work/keptsnapshots.h"
 
@@ -33,6 +33,25 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
     context.printJsonItems();
 }
 
+/// Asks for the SSH password or the sudo password. Returns false if the user enters none.
+bool askForImportPassword(RemoteImport &remoteImport, const CommandContext &context)
+{
+    const bool isForSsh = remoteImport.question() == RemoteImport::Question::SshPassword;
+    const QString host = remoteImport.subjects().value(0);
+    const QString question =
+        isForSsh ? Text::tr("Password for SSH on %1") : Text::tr("Password for sudo on %1");
+    const QString password = promptForPassword(question.arg(host), context).value_or(QString());
+    remoteImport.setPassword(password);
+    if (password.isEmpty()) {
+        const QString message =
+            isForSsh ? Text::tr("Skipped: %1 needs an SSH password, or a key that you have copied "
+                                "to it with ssh-copy-id")
+                     : Text::tr("Skipped: %1 needs a password for sudo, or another SSH user");
+        context.printMessage(message.arg(host));
+    }
+    return !password.isEmpty();
+}
+
 /// Asks the user the question that has paused the import over SSH, such as whether to trust a new
 /// host key. Returns false if the user declines or there is no terminal.
 bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &context)
@@ -56,24 +75,23 @@ bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &c
         return askForConfirmation(
             u"member"_s, u"--yes"_s,
             Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
+    case RemoteImport::Question::SshPassword:
     case RemoteImport::Question::SudoPassword:
     case RemoteImport::Question::None:
         break;
     }
-    const QString question =
-        Text::tr("Password for sudo on %1").arg(remoteImport.subjects().value(0));
-    const QString password = promptForPassword(question, context).value_or(QString());
-    remoteImport.setSudoPassword(password);
-    if (password.isEmpty())
-        context.printMessage(Text::tr("Skipped: %1 needs a password for sudo, or another SSH user")
-                                 .arg(remoteImport.subjects().value(0)));
-    return !password.isEmpty();
+    return askForImportPassword(remoteImport, context);
 }
 
 std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const QStringList &paths,
                                              const QString &folder, CommandContext &context)
 {
-    RemoteImport remoteImport(addresses, context.text(u"--settings"_s));
+    const Result<SshAccess> access = withAnsibleSettings({}, context.text(u"--settings"_s));
+    if (!access) {
+        context.reportError(ExitFailure, access.error());
+        return std::nullopt;
+    }
+    RemoteImport remoteImport(addresses, *access);
     const auto neverCancel = [] { return false; };
     Result<> importStepResult = remoteImport.run(neverCancel);
     for (; importStepResult && remoteImport.question() != RemoteImport::Question::None;

@@ -1,4 +1,4 @@
-#include "rollout/runfolder.h"
+#include "remote/runfolder.h"
 #include "support/fileio.h"
 
 #include <QDir>
@@ -16,7 +16,9 @@ class TestRunFolder : public QObject {
     Q_OBJECT
 
 private slots:
-    void next_run_removes_the_folder_of_a_killed_run()
+    void cleanup() { qunsetenv("TMPDIR"); }
+
+    void watchdog_removes_the_folder_of_a_killed_run()
     {
         const QTemporaryDir temporary;
         qputenv("TMPDIR", temporary.path().toLocal8Bit());
@@ -25,12 +27,20 @@ private slots:
             const RunFolder folder;
             const Result<> written =
                 writeFile(folder.filePath(u"password"_s), "secret", kPrivateFileMode);
-            ::_exit(written ? 0 : 1); // without its destructor
+            ::_exit(written ? 0 : 1); // This skips the destructor.
         }
         QCOMPARE(::waitpid(killed, nullptr, 0), killed);
+        QTRY_VERIFY(QDir(temporary.path()).isEmpty());
+    }
+
+    void next_run_removes_only_abandoned_folders()
+    {
+        const QTemporaryDir temporary;
+        qputenv("TMPDIR", temporary.path().toLocal8Bit());
         const QDir left(temporary.path());
-        QCOMPARE(left.entryList(QDir::Dirs | QDir::NoDotAndDotDot).size(), 1);
-        QVERIFY(left.mkdir(u"das-setup-orders"_s)); // somebody's own
+        QVERIFY(left.mkdir(u"das-setup-killed"_s));
+        QVERIFY(writeFile(left.filePath(u"das-setup-killed/of-a-run"_s), {}, kPrivateFileMode));
+        QVERIFY(left.mkdir(u"das-setup-orders"_s)); // This folder has no mark.
 
         const RunFolder first;
         const RunFolder second;

@@ -124,9 +124,7 @@ QLayout *ReadClusterPopover::buildAddress()
     m_password = new QLineEdit;
     m_password->setObjectName(u"readSudoEdit"_s);
     m_password->setEchoMode(QLineEdit::Password);
-    m_password->setPlaceholderText(tr("Password for sudo"));
-    m_password->setAccessibleName(m_password->placeholderText());
-    setHelp(*m_password, tr("The sudo password on the nodes. It is not saved."));
+    describePasswordField();
     connect(m_password, &QLineEdit::textChanged, this, &ReadClusterPopover::refresh);
     auto *label = new QLabel(tr("One &node, over SSH"));
     label->setBuddy(m_address);
@@ -135,6 +133,15 @@ QLayout *ReadClusterPopover::buildAddress()
     row->addWidget(m_address, 1);
     row->addWidget(m_password, 1);
     return row;
+}
+
+void ReadClusterPopover::describePasswordField()
+{
+    const bool isForSsh = m_remote.question() == RemoteImport::Question::SshPassword;
+    m_password->setPlaceholderText(isForSsh ? tr("SSH password") : tr("Password for sudo"));
+    m_password->setAccessibleName(m_password->placeholderText());
+    setHelp(*m_password, isForSsh ? tr("The password of the SSH user. It is not saved.")
+                                  : tr("The sudo password on the nodes. It is not saved."));
 }
 
 QLayout *ReadClusterPopover::buildFooter()
@@ -177,8 +184,8 @@ void ReadClusterPopover::accept()
 {
     if (!m_read->isEnabled())
         return;
-    if (m_remote.question() == RemoteImport::Question::SudoPassword)
-        m_remote.setSudoPassword(m_password->text());
+    if (m_remote.asksForPassword())
+        m_remote.setPassword(m_password->text());
     continueWith(m_remote.question() == RemoteImport::Question::None ? RemoteImport(addresses())
                                                                      : m_remote);
 }
@@ -223,10 +230,14 @@ void ReadClusterPopover::showQuestion()
 {
     const QStringList &hosts = m_remote.subjects();
     const auto count = static_cast<int>(hosts.size());
-    const bool isOfPassword = m_remote.question() == RemoteImport::Question::SudoPassword;
+    const bool isOfPassword = m_remote.asksForPassword();
+    const QString passwordRequest = m_remote.question() == RemoteImport::Question::SshPassword
+                                        ? tr("Enter the SSH password for %1.")
+                                        : tr("Enter the password for sudo on %1.");
+    describePasswordField();
     refresh();
     say(u"hint"_s,
-        isOfPassword ? tr("Enter the password for sudo on %1.").arg(hosts.first())
+        isOfPassword ? passwordRequest.arg(hosts.first())
         : m_remote.question() == RemoteImport::Question::HostKeys
             ? tr("%n unknown host keys. Trust them?", nullptr, count) + u'\n' + hosts.join(u'\n')
             : tr("Sign in to %n more hosts of the cluster?", nullptr, count) + u'\n' +
@@ -261,11 +272,11 @@ void ReadClusterPopover::refresh()
                                              : tr("Import %n nodes", nullptr, count));
     m_read->setEnabled((isRemote ? std::ranges::all_of(addresses(), isSshAddress) : count > 0) &&
                        !m_watcher.isRunning() &&
-                       (question != SudoPassword || !m_password->text().isEmpty()));
+                       (!m_remote.asksForPassword() || !m_password->text().isEmpty()));
     m_homesText->setVisible(question == None); // a question takes their room
     m_homes->setVisible(question == None);
     m_skip->setVisible(question != None);
-    m_password->setVisible(question == SudoPassword);
+    m_password->setVisible(m_remote.asksForPassword());
 }
 
 void ReadClusterPopover::say(const QString &iconName, const QString &text)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "rollout/remoteimport.h"
+#include "remote/remoteimport.h"
 #include "widgets/popover.h"
 
 #include <QFutureWatcher>
@@ -46,6 +46,7 @@ private:
 
     QLayout *buildAddress();
     QLayout *buildFooter();
+    void describePasswordField();
     QStringList addresses() const;
     void continueWith(const RemoteImport &remote);
     void showQuestion();

@@ -4,10 +4,12 @@
 
 #include <QTemporaryDir>
 
+#include <sys/types.h>
+
 namespace das {
 
-/// A folder for the passwords of one run, which goes with it. If the run is killed, it goes with
-/// the next one.
+/// A private temporary folder that may hold passwords. The destructor removes it. If the program is
+/// killed, a watchdog process removes it, and after a power failure the next RunFolder does.
 class RunFolder {
 public:
     RunFolder();
@@ -22,15 +24,14 @@ public:
     QString filePath(const QString &name) const { return m_folder.filePath(name); }
 
 private:
+    void startWatchdog();
     Result<> lockAndMark();
 
     QTemporaryDir m_folder;
     Result<> m_state;
-    int m_lock = -1; ///< held by this process and by those that it starts
+    int m_lock = -1; ///< The lock on the folder, which child processes inherit.
+    pid_t m_watchdog = -1;
+    int m_watchdogPipe = -1; ///< The watchdog removes the folder when this pipe is closed.
 };
-
-/// Whether somebody works with such a folder on this computer: the program, or Ansible that ends a
-/// step of it.
-bool isRunUnderWay(const QString &folder);
 
 } // namespace das

@@ -1,13 +1,18 @@
-#include "rollout/runfolder.h"
+#include "remote/runfolder.h"
 
+#include "remote/sshprocess.h"
 #include "support/fileio.h"
 
 #include <QDir>
+#include <QProcess>
 
+#include <array>
 #include <cerrno>
+#include <csignal>
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 namespace das {
@@ -15,7 +20,7 @@ namespace das {
 namespace {
 
 const QString kTemplate = u"das-setup-XXXXXX"_s;
-const QString kMark = u"of-a-run"_s; ///< is there once the folder is locked
+const QString kMark = u"of-a-run"_s; ///< This file is created once the folder is locked.
 
 bool isOwn(int folder)
 {
@@ -44,7 +49,20 @@ void removeAbandoned()
 RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kTemplate))
 {
     removeAbandoned();
+    startWatchdog();
     m_state = lockAndMark();
+}
+
+/// A failure is ignored, because the next RunFolder also removes an abandoned folder.
+void RunFolder::startWatchdog()
+{
+    std::array<int, 2> ends{};
+    if (!m_folder.isValid() || ::pipe2(ends.data(), O_CLOEXEC) != 0)
+        return;
+    m_watchdog = spawnInNewSession({u"/bin/sh"_s, u"-c"_s, uR"(read x; rm -rf -- "$0")"_s, path()},
+                                   QProcess::systemEnvironment(), {.input = ends[0]});
+    ::close(ends[0]);
+    m_watchdogPipe = ends[1];
 }
 
 Result<> RunFolder::lockAndMark()
@@ -58,19 +76,15 @@ Result<> RunFolder::lockAndMark()
     return writeFile(filePath(kMark), {}, kPrivateFileMode);
 }
 
-bool isRunUnderWay(const QString &folder)
-{
-    const int opened = ::open(QFile::encodeName(folder).constData(),
-                              O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    if (opened < 0)
-        return errno == EACCES; // of another account
-    const bool isFree = ::flock(opened, LOCK_EX | LOCK_NB) == 0;
-    ::close(opened);
-    return !isFree;
-}
-
 RunFolder::~RunFolder()
 {
+    m_folder.remove();
+    if (m_watchdog > 0) {
+        ::kill(m_watchdog, SIGKILL);
+        ::waitpid(m_watchdog, nullptr, 0);
+    }
+    if (m_watchdogPipe >= 0)
+        ::close(m_watchdogPipe);
     if (m_lock >= 0)
         ::close(m_lock);
 }

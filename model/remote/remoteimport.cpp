@@ -1,19 +1,14 @@
-#include "rollout/remoteimport.h"
+#include "remote/remoteimport.h"
 
-#include "export/nodescripts.h"
+#include "export/nodescript.h"
 #include "home/home.h"
 #include "pack/packproduct.h"
 #include "profile/profilecatalog.h"
-#include "rollout/hostkeys.h"
 #include "support/fileio.h"
 #include "support/oneline.h"
-#include "support/process.h"
-#include "support/shellquote.h"
 #include "support/text.h"
 
-#include <QDeadlineTimer>
 #include <QDir>
-#include <QProcess>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -22,10 +17,10 @@ namespace das {
 
 namespace {
 
-constexpr std::chrono::minutes kHostBudget{3};
-constexpr int kSudoRefused = 6; ///< beside the exit codes of snapshot.sh
+/// Limits the hosts to which a damaged or hostile configuration can make the import sign in.
+constexpr int kMaxMemberHosts = 100;
 
-/// What a file names as a host goes to ssh only in this form.
+/// A host name from a node's configuration is passed to ssh only if it has this form.
 const QString kHostPattern = u"[A-Za-z0-9][A-Za-z0-9._-]*"_s;
 
 QRegularExpressionMatch partsOfAddress(const QString &text)
@@ -35,30 +30,7 @@ QRegularExpressionMatch partsOfAddress(const QString &text)
     return address.match(text);
 }
 
-/// For the shell of the node, on its input: so no process shows the password.
-QByteArray commandsFor(const QString &home, const QString &usualHome, const QString &sudoPassword)
-{
-    const QString script = QString::fromUtf8(snapshotScript(builtInProfiles(), usualHome));
-    return uR"(script=%1
-password=%2
-take() { "$@" sh -c "$script" snapshot.sh %3; }
-as_root() { printf '%s\n' "$password" | sudo %4 "$@"; }
-out=$(take </dev/null)
-code=$?
-if [ "$code" = 4 ] && command -v sudo >/dev/null; then
-    as_root true || exit %5
-    out=$(take as_root)
-    code=$?
-fi
-[ "$code" != 0 ] || printf '%s\n' "$out"
-exit "$code"
-)"_s.arg(shellQuoted(script), shellQuoted(sudoPassword),
-         home.isEmpty() ? QString() : shellQuoted(home),
-         sudoPassword.isEmpty() ? u"-n"_s : u"-S -p ''"_s, QString::number(kSudoRefused))
-        .toUtf8();
-}
-
-/// What axis2.xml of a snapshot says.
+/// The clustering settings in the axis2.xml of a snapshot.
 struct ClusterPlace {
     QString domain;
     QString host;
@@ -106,6 +78,15 @@ Issue memberNotRead(const QString &host, const QString &reason)
             .fix = {Text::tr("Import again, and enter its address too")}};
 }
 
+/// Returns whether the user's answer to a question can overcome the refusal in `result`.
+bool awaitsAnswer(const RemoteResult &result)
+{
+    using enum SshRefusal::Kind;
+    return !result &&
+           (result.error().kind == UnknownHostKey || result.error().kind == NeedsSshPassword ||
+            result.error().kind == NeedsSudoPassword);
+}
+
 } // namespace
 
 bool isSshAddress(const QString &text)
@@ -113,8 +94,8 @@ bool isSshAddress(const QString &text)
     return partsOfAddress(text).hasMatch();
 }
 
-RemoteImport::RemoteImport(const QStringList &addresses, const QString &settings)
-    : m_access{.settings = settings}
+RemoteImport::RemoteImport(const QStringList &addresses, SshAccess access)
+    : m_access(std::move(access))
 {
     for (const QString &address : addresses) {
         const QRegularExpressionMatch parts = partsOfAddress(address);
@@ -125,31 +106,38 @@ RemoteImport::RemoteImport(const QStringList &addresses, const QString &settings
 
 Result<> RemoteImport::run(const CancelCheck &isCancelled)
 {
-    if (m_question == Question::HostKeys) {
-        for (const QString &subject : std::as_const(m_subjects))
-            m_access.acceptedKeys.append(subject.section(u' ', -1));
-    }
+    if (m_question == Question::HostKeys)
+        m_trustedKeys += m_subjects;
     ask(Question::None, {});
-    if (asksForKeys(isCancelled))
-        return {};
-    for (; !m_waiting.isEmpty(); m_waiting.removeFirst()) {
-        const Host host = m_waiting.first();
-        Result<> visited = visit(host, {}, isCancelled);
-        if (m_question == Question::SudoPassword && !m_access.sudoPassword.isEmpty()) {
-            ask(Question::None, {}); // only a host that asks for it gets it
-            visited = visit(host, m_access.sudoPassword, isCancelled);
+    const QList<RemoteResult> results = takeSnapshots(isCancelled);
+    if (isCancelled())
+        return fail(Text::tr("stopped; nothing was changed"));
+    const QList<Host> hosts = std::exchange(m_waiting, {});
+    for (qsizetype i = 0; i < hosts.size(); ++i) {
+        const Host &host = hosts[i];
+        if (m_question != Question::None && awaitsAnswer(results[i])) {
+            m_waiting.append(host);
+            continue;
         }
-        if (isCancelled())
-            return fail(Text::tr("stopped; nothing was changed"));
-        if (m_question == Question::SudoPassword)
-            return {};
-        if (!visited && host.ports.isEmpty())
-            return visited;
-        if (!visited)
-            m_issues.append(memberNotRead(host.name, visited.error().message));
+        Result<> added = addSnapshots(host, results[i]);
+        if (!added && host.ports.isEmpty())
+            return added;
+        if (!added)
+            m_issues.append(memberNotRead(host.name, added.error().message));
     }
-    findMembers();
+    if (m_question == Question::None)
+        findMembers();
     return {};
+}
+
+bool RemoteImport::asksForPassword() const
+{
+    return m_question == Question::SshPassword || m_question == Question::SudoPassword;
+}
+
+void RemoteImport::setPassword(const QString &password)
+{
+    (m_question == Question::SshPassword ? m_access.password : m_access.sudoPassword) = password;
 }
 
 void RemoteImport::decline()
@@ -186,46 +174,52 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
     return cluster;
 }
 
-bool RemoteImport::asksForKeys(const CancelCheck &isCancelled)
+QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 {
-    QList<NodePlan> hosts;
+    if (m_waiting.isEmpty())
+        return {};
+    const QByteArray script = snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
+    QList<RemoteCommand> commands;
     for (const Host &host : std::as_const(m_waiting)) {
-        NodePlan &node = hosts.emplaceBack();
-        node.id = node.ip = host.name;
+        commands.append({.host = host.name,
+                         .script = script,
+                         .arguments = host.home.isEmpty() ? QStringList() : QStringList(host.home),
+                         .privilege = RemoteCommand::Privilege::RootIfDenied,
+                         .user = host.user});
     }
+    // The session's questions are recorded and declined. The next run() has the answers.
+    const auto recordPasswordQuestion = [this](PasswordKind kind, const QString &host) {
+        if (m_question == Question::None)
+            ask(kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
+        return QString();
+    };
+    SshSession session(m_access, {[this](const QList<HostKey> &keys) { return trustOrAsk(keys); },
+                                  recordPasswordQuestion});
+    return session.run(commands, isCancelled);
+}
+
+bool RemoteImport::trustOrAsk(const QList<HostKey> &keys)
+{
     QStringList subjects;
-    const QHash<QString, QString> keys = newHostKeys(hosts, m_access, isCancelled);
-    for (const auto &[host, fingerprint] : keys.asKeyValueRange())
-        subjects.append(host + u"  "_s + fingerprint);
+    for (const HostKey &key : keys) {
+        const QString subject = key.host + u"  "_s + key.fingerprint;
+        if (!m_trustedKeys.contains(subject))
+            subjects.append(subject);
+    }
     subjects.sort();
     if (!subjects.isEmpty())
         ask(Question::HostKeys, subjects);
-    return !subjects.isEmpty();
+    return subjects.isEmpty();
 }
 
-Result<> RemoteImport::visit(const Host &host, const QString &sudoPassword,
-                             const CancelCheck &isCancelled)
+Result<> RemoteImport::addSnapshots(const Host &host, const RemoteResult &result)
 {
-    QProcess ssh;
-    ssh.start(u"ssh"_s, sshArguments(m_access.settings).value_or(QStringList()) +
-                            QStringList{u"-T"_s, u"-oBatchMode=yes"_s, u"-oConnectTimeout=15"_s,
-                                        u"-l"_s, host.user, host.name, u"sh"_s});
-    if (!ssh.waitForStarted())
-        return fail(ssh.errorString(), u"ssh"_s);
-    ssh.write(commandsFor(host.home, m_snapshots.value(0).home, sudoPassword));
-    ssh.closeWriteChannel();
-    const QDeadlineTimer deadline(kHostBudget);
-    waitForExitOrCancel(ssh, [&] {
-        return isCancelled() || deadline.hasExpired() || ssh.bytesAvailable() >= kMaxFileSizeBytes;
-    });
-    if (ssh.exitStatus() != QProcess::NormalExit)
-        return fail(Text::tr("sent no snapshot in time"), host.name);
-    const QString said = QString::fromUtf8(ssh.readAllStandardError()).trimmed();
-    if (ssh.exitCode() == kSudoRefused && sudoPassword.isEmpty())
-        ask(Question::SudoPassword, {host.name});
-    if (ssh.exitCode() != 0)
-        return fail(oneLine(said.section(u'\n', -1)).remove(u"snapshot.sh: "_s), host.name);
-    Result<QList<Snapshot>> found = readSnapshots(ssh.readAllStandardOutput(), host.name);
+    if (!result)
+        return fail(result.error().text(), host.name);
+    if (result->exitCode != 0)
+        return fail(lastErrorLine(result->errors).remove(u"snapshot.sh: "_s).remove(u"node.sh: "_s),
+                    host.name);
+    Result<QList<Snapshot>> found = readSnapshots(result->output, host.name);
     if (!found)
         return tl::unexpected(found.error());
     if (!host.ports.isEmpty())
@@ -237,7 +231,7 @@ Result<> RemoteImport::visit(const Host &host, const QString &sudoPassword,
         if (!domains.contains(membership.domain))
             domains.append(membership.domain);
         addresses.append(u"%1@%2:%3"_s.arg(host.user, host.name, snapshot.home));
-        m_seen += {membership.host + u':' + membership.port, host.name + u':' + membership.port};
+        m_seen << membership.host + u':' + membership.port << host.name + u':' + membership.port;
         if (std::ranges::find(m_snapshots, snapshot.bytes, &Snapshot::bytes) == m_snapshots.end())
             m_snapshots.append(snapshot);
     }
@@ -254,19 +248,29 @@ void RemoteImport::findMembers()
     static const QRegularExpression endpoint(
         u"\\A(?!127\\.|localhost:)(%1):(\\d+)\\z"_s.arg(kHostPattern));
     QStringList names;
+    QStringList skipped;
     for (const Snapshot &snapshot : std::as_const(m_snapshots)) {
         for (const QString &member : membershipOf(snapshot).members) {
             const QRegularExpressionMatch parts = endpoint.match(member);
             if (!parts.hasMatch() || m_seen.contains(member))
                 continue;
-            m_seen.append(member);
+            m_seen.insert(member);
             if (!names.contains(parts.captured(1))) {
+                if (m_memberHostCount == kMaxMemberHosts) {
+                    skipped.append(parts.captured(1));
+                    continue;
+                }
+                ++m_memberHostCount;
                 names.append(parts.captured(1));
                 m_waiting.append({m_user, names.last()});
             }
             m_waiting[names.indexOf(parts.captured(1))].ports.append(parts.captured(2));
         }
     }
+    if (!skipped.isEmpty())
+        m_issues.append(memberNotRead(
+            joinNamesUpTo(skipped, 1),
+            Text::tr("An import signs in to at most %1 members").arg(kMaxMemberHosts)));
     if (!names.isEmpty())
         ask(Question::Members, names);
 }

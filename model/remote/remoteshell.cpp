@@ -1,0 +1,160 @@
+#include "remote/remoteshell.h"
+
+#include "support/shellquote.h"
+
+namespace das {
+
+namespace {
+
+/// The functions that run on the host. The script and the password are passed only through shell
+/// variables and pipes, so that neither the process list nor the log of sudo shows them.
+///
+/// sudo reads the password line only if it needs it. The inner shell therefore discards everything
+/// before the marker line, so that the password is never executed. The password is tested alone
+/// first, because sudo would take the lines of the script as further attempts.
+constexpr QByteArrayView kRemoteFunctions = R"sh(
+das_inner='while read -r das_line && [ "$das_line" != '$das_marker' ]; do :; done; unset das_line
+das_script=$(cat); echo '$das_marker'-begin; echo '$das_marker'-begin >&2; eval "$das_script"'
+das_as_user() {
+    printf '%s\n%s' "$das_marker" "$das_text" | sh -c "$das_inner" node.sh "$@"
+}
+das_test_sudo() {
+    if ! command -v sudo >/dev/null; then
+        echo 'sudo: not found'
+        return 1
+    elif [ -n "$das_password" ]; then
+        printf '%s\n' "$das_password" | LC_ALL=C sudo -S -p '' sh -c :
+    elif ! LC_ALL=C sudo -n sh -c :; then
+        das_rules=$(LC_ALL=C sudo -n -l 2>/dev/null) || return 1
+        printf '%s\n' "$das_rules" | grep -Eq '^ *\(([^):]*[ ,])?(ALL|root|#0)[ ,):]' ||
+            echo 'sudo: may not become root'
+        return 1
+    fi
+}
+das_as_root() {
+    if [ "$(id -u)" = 0 ]; then
+        das_as_user "$@"
+    elif ! das_refusal=$(das_test_sudo 2>&1); then
+        das_state=refused
+        printf '%s-begin\n%s\n' "$das_marker" "$das_refusal" >&2
+        return 1
+    elif das_state=sudo && [ -n "$das_password" ]; then
+        printf '%s\n%s\n%s' "$das_password" "$das_marker" "$das_text" |
+            sudo -S -p '' sh -c "$das_inner" node.sh "$@"
+    else
+        printf '%s\n%s' "$das_marker" "$das_text" | sudo -n sh -c "$das_inner" node.sh "$@"
+    fi
+}
+das_as_root_if_denied() {
+    das_as_user "$@"
+    das_code=$?
+    [ "$das_code" = "$das_exit_denied" ] && [ "$(id -u)" != 0 ] || return "$das_code"
+    das_as_root "$@"
+}
+das_main() {
+    das_state=user
+    "$@" </dev/null
+    das_code=$?
+    echo "$das_marker-end $das_state" >&2
+    return "$das_code"
+}
+das_main_in_terminal() {
+    { das_errors=$(das_main "$@" 2>&1 >&3 3>&-); das_code=$?; } 3>&1
+    printf '%s-errors\n%s\n' "$das_marker" "$das_errors"
+    return "$das_code"
+}
+)sh";
+
+QByteArray remoteFunctionFor(RemoteCommand::Privilege privilege)
+{
+    switch (privilege) {
+    case RemoteCommand::Privilege::Root:
+        return "das_as_root";
+    case RemoteCommand::Privilege::RootIfDenied:
+        return "das_as_root_if_denied";
+    case RemoteCommand::Privilege::SshUser:
+        break;
+    }
+    return "das_as_user";
+}
+
+/// The braces make the shell read all of its input before it runs anything, so input that was cut
+/// short has no effect.
+QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptions &options)
+{
+    QByteArray input = "{\ndas_marker=" + options.marker;
+    input += "\ndas_exit_denied=" + QByteArray::number(RemoteCommand::kExitDenied);
+    input += "\ndas_password=" + shellQuoted(options.sudoPassword).toUtf8();
+    input += "\ndas_text='" + QByteArray(command.script).replace('\'', R"('\'')") + '\'';
+    input.append(kRemoteFunctions);
+    input += options.usesTerminal ? "das_main_in_terminal " : "das_main ";
+    input += remoteFunctionFor(command.privilege);
+    for (const QString &argument : command.arguments)
+        input += ' ' + shellQuoted(argument).toUtf8();
+    return input + "\nexit\n}\n";
+}
+
+/// Removes everything up to and including the last `line`. Returns false if there is no such line.
+bool removeThroughLast(QByteArray &bytes, const QByteArray &line)
+{
+    const qsizetype position = bytes.lastIndexOf(line);
+    if (position >= 0)
+        bytes.remove(0, position + line.size());
+    return position >= 0;
+}
+
+/// Removes the last `label` and everything after it. Returns the text that followed the label.
+std::optional<QByteArray> takeAfterLast(QByteArray &bytes, const QByteArray &label)
+{
+    const qsizetype position = bytes.lastIndexOf(label);
+    if (position < 0)
+        return std::nullopt;
+    QByteArray rest = bytes.sliced(position + label.size());
+    bytes.truncate(position);
+    return rest;
+}
+
+} // namespace
+
+SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &connection,
+                            const RemoteShellOptions &options)
+{
+    SshCall call;
+    call.input = remoteShellInput(command, options);
+    call.timeout = command.timeout;
+    // The login shell may be tcsh or fish, so the command uses only syntax that all shells share.
+    QString remoteCommand = u"sh"_s;
+    if (options.usesTerminal) {
+        // A terminal echoes and edits its input until it is in raw mode, and has no end of file.
+        call.readyMarker = options.marker + "-ready";
+        remoteCommand = uR"(sh -c "stty raw -echo && echo %1 && head -c %2 | sh")"_s.arg(
+            QString::fromLatin1(call.readyMarker), QString::number(call.input.size()));
+    }
+    call.arguments = QStringList{u"-oRemoteCommand=none"_s, u"-oClearAllForwardings=yes"_s} +
+                     connection.arguments +
+                     QStringList{options.usesTerminal ? u"-tt"_s : u"-T"_s, u"-enone"_s, u"--"_s,
+                                 connection.destination, remoteCommand};
+    return call;
+}
+
+RemoteShellReply parseRemoteShellReply(SshExit exit, const QByteArray &marker)
+{
+    using enum RemoteShellReply::State;
+    // A terminal has only one stream, in which the errors follow the output.
+    if (const auto errors = takeAfterLast(exit.output, marker + "-errors\n"))
+        exit.errors = errors->right(kMaxSshErrorBytes);
+    RemoteShellReply reply;
+    if (removeThroughLast(exit.output, marker + "-begin\n"))
+        reply.state = Interrupted;
+    removeThroughLast(exit.errors, marker + "-begin\n");
+    if (const auto state = takeAfterLast(exit.errors, marker + "-end ")) {
+        if (reply.state == NotStarted || state->startsWith("refused"))
+            reply.state = SudoRefused;
+        else
+            reply.state = state->startsWith("sudo") ? RanWithSudo : RanAsSshUser;
+    }
+    reply.result = {exit.code, std::move(exit.output), QString::fromUtf8(exit.errors)};
+    return reply;
+}
+
+} // namespace das

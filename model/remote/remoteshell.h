@@ -1,0 +1,38 @@
+#pragma once
+
+/// \file
+/// Wraps a RemoteCommand in the shell code that runs it on the host, and parses the reply.
+
+#include "remote/sshprocess.h"
+#include "remote/sshsession.h"
+
+namespace das {
+
+struct RemoteShellOptions {
+    /// A random word that separates the script's output from that of the login shell and of sudo.
+    QByteArray marker;
+    QString sudoPassword = {};
+    bool usesTerminal = false; ///< True to request a terminal, which sudo may require.
+};
+
+/// Returns the call that runs `command` through `connection`, without an environment.
+SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &connection,
+                            const RemoteShellOptions &options);
+
+struct RemoteShellReply {
+    enum class State : quint8 {
+        NotStarted,  ///< The script did not start, or the host did not report its start.
+        Interrupted, ///< The script started, but the host did not report its end.
+        SudoRefused,
+        RanAsSshUser,
+        RanWithSudo,
+    };
+
+    State state = State::NotStarted;
+    RemoteOutput result;
+};
+
+/// Separates the script's output from everything else that the call has printed.
+RemoteShellReply parseRemoteShellReply(SshExit exit, const QByteArray &marker);
+
+} // namespace das

@@ -1,0 +1,258 @@
+#include "remote/sshprocess.h"
+
+#include "support/fileio.h"
+
+#include <QDeadlineTimer>
+#include <QFile>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <fcntl.h>
+#include <list>
+#include <poll.h>
+#include <spawn.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <vector>
+
+namespace das {
+
+namespace {
+
+constexpr size_t kMaxParallelCalls = 20;
+constexpr int kCancelCheckIntervalMs = 100;
+constexpr size_t kReadChunkBytes = 65536;
+
+/// A list of strings in the form that exec() takes.
+class ExecStrings {
+public:
+    explicit ExecStrings(const QStringList &strings)
+    {
+        for (const QString &string : strings)
+            m_pointers.push_back(m_bytes.emplace_back(string.toLocal8Bit()).data());
+        m_pointers.push_back(nullptr);
+    }
+    char *const *data() const { return m_pointers.data(); }
+
+private:
+    std::list<QByteArray> m_bytes;
+    std::vector<char *> m_pointers;
+};
+
+void closeStream(int &descriptor)
+{
+    if (descriptor >= 0)
+        ::close(std::exchange(descriptor, -1));
+}
+
+/// Connects two descriptors. Unlike a pipe, a socket can be written without the risk of SIGPIPE.
+bool openStream(int &parentEnd, int &childEnd)
+{
+    std::array<int, 2> ends{-1, -1};
+    const bool isOpen = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) == 0;
+    parentEnd = ends[0];
+    childEnd = ends[1];
+    return isOpen;
+}
+
+/// Appends one chunk to `bytes`, and closes the stream at its end. Returns false if there was none.
+bool readChunk(int &descriptor, QByteArray &bytes)
+{
+    if (descriptor < 0)
+        return false;
+    std::array<char, kReadChunkBytes> chunk; // NOLINT(cppcoreguidelines-pro-type-member-init)
+    const ssize_t count = ::recv(descriptor, chunk.data(), chunk.size(), MSG_DONTWAIT);
+    if (count > 0)
+        bytes.append(chunk.data(), count);
+    else if (count == 0 || (errno != EAGAIN && errno != EINTR))
+        closeStream(descriptor);
+    return count > 0;
+}
+
+/// A running ssh process that reports to an SshExit. The destructor kills it if it still runs.
+class SshProcess {
+public:
+    SshProcess(const SshCall &call, SshExit &exit)
+        : m_call(call),
+          m_exit(exit),
+          m_deadline(call.timeout),
+          m_isReady(call.readyMarker.isEmpty())
+    {
+        ChildStreams child;
+        if (openStream(m_streams.input, child.input) &&
+            openStream(m_streams.output, child.output) &&
+            openStream(m_streams.errors, child.errors))
+            m_pid =
+                spawnInNewSession(QStringList(u"ssh"_s) + call.arguments, call.environment, child);
+        if (m_pid < 0)
+            m_exit = {.reason = SshExit::Reason::NotStarted, .code = errno};
+        for (int *descriptor : {&child.input, &child.output, &child.errors})
+            closeStream(*descriptor);
+    }
+
+    ~SshProcess()
+    {
+        if (m_pid > 0) {
+            ::kill(-m_pid, SIGKILL); // The process group includes the ssh of a jump host.
+            ::waitpid(m_pid, nullptr, 0);
+        }
+        for (int *descriptor : {&m_streams.input, &m_streams.output, &m_streams.errors})
+            closeStream(*descriptor);
+    }
+    Q_DISABLE_COPY_MOVE(SshProcess)
+
+    void addPollRequests(std::vector<pollfd> &requests) const
+    {
+        requests.push_back({m_isReady ? m_streams.input : -1, POLLOUT, 0});
+        requests.push_back({m_streams.output, POLLIN, 0});
+        requests.push_back({m_streams.errors, POLLIN, 0});
+    }
+
+    /// Transfers the data that is ready. Returns true when the call has ended.
+    bool advance()
+    {
+        if (m_pid < 0)
+            return true;
+        const bool hasRead = readStreams();
+        writeInput();
+        if (m_exit.output.size() > kMaxFileSizeBytes) {
+            m_exit = {.reason = SshExit::Reason::TooMuchOutput};
+            return true;
+        }
+        if (m_deadline.hasExpired()) {
+            m_exit.reason = SshExit::Reason::TimedOut;
+            return true;
+        }
+        const bool isAtEnd = m_streams.output < 0 && m_streams.errors < 0;
+        return (isAtEnd || !hasRead) && collectExitCode(isAtEnd);
+    }
+
+private:
+    bool readStreams()
+    {
+        const bool hasOutput = readChunk(m_streams.output, m_exit.output);
+        const bool hasErrors = readChunk(m_streams.errors, m_exit.errors);
+        if (m_exit.errors.size() > kMaxSshErrorBytes)
+            m_exit.errors = m_exit.errors.last(kMaxSshErrorBytes);
+        if (hasOutput && !m_isReady) {
+            const qsizetype from = m_exit.output.size() - 2 * qsizetype(kReadChunkBytes);
+            m_isReady =
+                m_exit.output.indexOf(m_call.readyMarker, std::max<qsizetype>(from, 0)) >= 0;
+        }
+        return hasOutput || hasErrors;
+    }
+
+    void writeInput()
+    {
+        if (!m_isReady || m_streams.input < 0)
+            return;
+        const QByteArrayView rest = QByteArrayView(m_call.input).sliced(m_writtenBytes);
+        const ssize_t count =
+            ::send(m_streams.input, rest.data(), size_t(rest.size()), MSG_DONTWAIT | MSG_NOSIGNAL);
+        if (count == rest.size() || (count < 0 && errno != EAGAIN && errno != EINTR))
+            closeStream(m_streams.input);
+        else if (count > 0)
+            m_writtenBytes += count;
+    }
+
+    /// ssh closes its error stream only by exiting, so waiting is brief once `isAtEnd` is true. The
+    /// streams can also outlive ssh, because a proxy command inherits them.
+    bool collectExitCode(bool isAtEnd)
+    {
+        int status = -1;
+        const pid_t ended = ::waitpid(m_pid, &status, isAtEnd ? 0 : WNOHANG);
+        if (ended == 0 || (ended < 0 && errno == EINTR))
+            return false;
+        m_pid = -1;
+        while (readStreams() && m_exit.output.size() <= kMaxFileSizeBytes &&
+               !m_deadline.hasExpired()) {
+        }
+        m_exit.reason = SshExit::Reason::Exited;
+        m_exit.code = WIFEXITED(status) ? WEXITSTATUS(status) : kSshFailureCode;
+        return true;
+    }
+
+    const SshCall &m_call;
+    SshExit &m_exit;
+    QDeadlineTimer m_deadline;
+    bool m_isReady;
+    pid_t m_pid = -1;
+    ChildStreams m_streams; ///< This process's ends of the streams.
+    qsizetype m_writtenBytes = 0;
+};
+
+} // namespace
+
+pid_t spawnInNewSession(const QStringList &command, const QStringList &environment,
+                        const ChildStreams &streams)
+{
+    posix_spawn_file_actions_t actions{};
+    ::posix_spawn_file_actions_init(&actions);
+    int target = STDIN_FILENO;
+    for (const int source : {streams.input, streams.output, streams.errors}) {
+        if (source >= 0)
+            ::posix_spawn_file_actions_adddup2(&actions, source, target);
+        else
+            ::posix_spawn_file_actions_addopen(&actions, target, "/dev/null", O_RDWR, 0);
+        ++target;
+    }
+    posix_spawnattr_t attributes{};
+    ::posix_spawnattr_init(&attributes);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
+    const ExecStrings arguments(command);
+    pid_t pid = -1;
+    const int error = ::posix_spawnp(&pid, *arguments.data(), &actions, &attributes,
+                                     arguments.data(), ExecStrings(environment).data());
+    ::posix_spawnattr_destroy(&attributes);
+    ::posix_spawn_file_actions_destroy(&actions);
+    errno = error;
+    return error == 0 ? pid : -1;
+}
+
+QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
+{
+    QList<SshExit> exits(calls.size());
+    std::list<SshProcess> running;
+    qsizetype next = 0;
+    while ((next < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
+        std::vector<pollfd> requests;
+        for (const SshProcess &process : running)
+            process.addPollRequests(requests);
+        if (next < calls.size() && running.size() < kMaxParallelCalls) {
+            running.emplace_back(calls[next], exits[next]);
+            ++next;
+        } else {
+            ::poll(requests.data(), requests.size(), kCancelCheckIntervalMs);
+        }
+        running.remove_if([](SshProcess &process) { return process.advance(); });
+    }
+    running.clear();
+    return exits;
+}
+
+void closeSharedConnection(const QString &controlPath)
+{
+    // The messages MUX_MSG_HELLO and MUX_C_TERMINATE from OpenSSH's PROTOCOL.mux. The two replies
+    // have the same size as the requests.
+    QByteArray messages =
+        QByteArray::fromHex("00000008 00000001 00000004 00000008 10000005 00000000");
+    constexpr timeval replyTimeout{.tv_sec = 0, .tv_usec = 200'000};
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    qstrncpy(std::data(address.sun_path), QFile::encodeName(controlPath).constData(),
+             sizeof address.sun_path);
+    int control = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    ::setsockopt(control, SOL_SOCKET, SO_RCVTIMEO, &replyTimeout, sizeof replyTimeout);
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast)
+    if (::connect(control, reinterpret_cast<const sockaddr *>(&address), sizeof address) == 0 &&
+        ::send(control, messages.constData(), size_t(messages.size()), MSG_NOSIGNAL) > 0)
+        ::recv(control, messages.data(), size_t(messages.size()), MSG_WAITALL);
+    closeStream(control);
+    // ssh removes the socket too, but that would race with the removal of its folder.
+    QFile::remove(controlPath);
+}
+
+} // namespace das

@@ -1,0 +1,60 @@
+#pragma once
+
+/// \file
+/// Starts ssh processes in parallel and collects their output. It needs no event loop, so it works
+/// in any thread.
+
+#include "support/longwork.h"
+
+#include <QByteArray>
+#include <QStringList>
+
+#include <chrono>
+#include <sys/types.h>
+
+namespace das {
+
+/// One invocation of ssh.
+struct SshCall {
+    QStringList arguments;
+    QStringList environment; ///< The complete environment, as NAME=VALUE entries.
+    QByteArray input;
+    /// If set, the input is held back until this text appears in the standard output.
+    QByteArray readyMarker;
+    std::chrono::seconds timeout{};
+};
+
+/// Describes how an invocation of ssh ended.
+struct SshExit {
+    enum class Reason : quint8 { Exited, NotStarted, TimedOut, TooMuchOutput, Cancelled };
+
+    Reason reason = Reason::Cancelled;
+    int code = 0; ///< The exit code, or the value of errno if ssh did not start.
+    QByteArray output = {};
+    QByteArray errors = {}; ///< The last few kilobytes of the standard error output.
+};
+
+/// The exit code with which ssh reports its own errors. It also stands for an end by a signal.
+inline constexpr int kSshFailureCode = 255;
+inline constexpr qsizetype kMaxSshErrorBytes = 8192;
+
+/// Runs up to 20 calls at a time, and returns their results in the same order.
+QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled);
+
+/// Tells the ssh process that shares its connection through `controlPath` to exit, if there is one.
+/// This equals `ssh -O exit`, but starts no process.
+void closeSharedConnection(const QString &controlPath);
+
+/// The file descriptors that become the standard streams of a child. -1 stands for /dev/null.
+struct ChildStreams {
+    int input = -1;
+    int output = -1;
+    int errors = -1;
+};
+
+/// Starts `command` in a new session, where it has no terminal and does not receive the terminal's
+/// signals. Returns the process ID, or -1 with errno set. The caller must wait for the process.
+pid_t spawnInNewSession(const QStringList &command, const QStringList &environment,
+                        const ChildStreams &streams);
+
+} // namespace das

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <QString>
+
+namespace das {
+
+/// Explains why a command could not be run on a host, or why its result is unknown.
+struct SshRefusal {
+    enum class Kind : quint8 {
+        Unreachable,    ///< No connection could be made.
+        ConnectionLost, ///< The connection ended or timed out after the command had started.
+        UnknownHostKey,
+        AccessDenied,
+        NeedsSshPassword,
+        NeedsSudoPassword,
+        NeedsTerminal, ///< The sudo configuration has the option requiretty.
+        Cancelled,
+        Other,
+    };
+
+    Kind kind = Kind::Other;
+    QString cause;       ///< One translated sentence without a final period.
+    QString remedy = {}; ///< What the user can do, in the same form. It may be empty.
+
+    /// Returns the cause and the remedy as one line.
+    QString text() const;
+};
+
+/// Translates the error output of ssh, sudo or Ansible's SSH connection into a cause and a remedy.
+/// `user` is the SSH user and may be empty. Unrecognized output gives Kind::Other and its last
+/// line.
+SshRefusal explainSshError(const QString &errorOutput, const QString &user);
+
+/// Returns the last line of `errorOutput`, shortened and without control characters.
+QString lastErrorLine(const QString &errorOutput);
+
+} // namespace das

@@ -1,0 +1,387 @@
+#include "remote/sshsession.h"
+
+#include "remote/remoteshell.h"
+#include "remote/sshconfig.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QFile>
+#include <QRegularExpression>
+#include <QSet>
+#include <QUuid>
+
+#include <cerrno>
+
+namespace das {
+
+namespace {
+
+/// Limits the attempts for a host that presents a new key each time.
+constexpr int kMaxSignInRounds = 16;
+
+const QString kAskpassFile = u"askpass"_s;
+const QString kSshPasswordFile = u"ssh-password"_s;
+const QString kTrustedKeysFile = u"trusted-keys"_s;
+
+/// Answers the prompts of ssh from the files next to it. It records the fingerprint of a host key
+/// that is not trusted yet, so that the session can ask the user. It never answers the prompt for
+/// the passphrase of a key.
+constexpr QByteArrayView kAskpassScript = R"sh(#!/bin/sh
+folder=${0%/*}
+case $1 in
+"The authenticity of host"*"keys of different type"*)
+    echo "keys of different type are already known" >&2
+    echo no
+    ;;
+"The authenticity of host"*SHA256:*)
+    key=${1#*SHA256:}
+    key=SHA256:${key%%[!A-Za-z0-9+/]*}
+    if grep -Fqsx "$key" "$folder/trusted-keys"; then
+        echo yes
+    else
+        echo "$key" >"${DAS_SETUP_UNKNOWN_KEY_FILE:-/dev/null}"
+        echo no
+    fi
+    ;;
+"Enter passphrase"*) exit 1 ;;
+*[Pp]assword*) cat "$folder/ssh-password" 2>/dev/null ;;
+*) exit 1 ;;
+esac
+)sh";
+
+/// Returns whether ssh can create a socket at `path`. A socket path has at most 107 bytes, of which
+/// ssh needs 17 for a temporary suffix.
+bool isUsableControlPath(const QString &path)
+{
+    static const QRegularExpression usable(uR"(\A[A-Za-z0-9_./-]{1,86}\z)"_s);
+    return usable.match(path).hasMatch();
+}
+
+QString identityFileOption(QString path)
+{
+    static const QRegularExpression special(uR"([\s'"\\#])"_s);
+    path.replace(u'%', "%%"_L1);
+    if (path.contains(special))
+        path = u'"' + path.replace(u'\\', uR"(\\)"_s).replace(u'"', uR"(\")"_s) + u'"';
+    return u"-oIdentityFile="_s + path;
+}
+
+/// Ansible appends options that turn password authentication off. These options precede them.
+QStringList passwordOptions(bool hasPassword)
+{
+    if (!hasPassword)
+        return {u"-oNumberOfPasswordPrompts=0"_s};
+    return {u"-oNumberOfPasswordPrompts=1"_s, u"-oPasswordAuthentication=yes"_s,
+            u"-oKbdInteractiveAuthentication=yes"_s,
+            u"-oPreferredAuthentications=gssapi-with-mic,hostbased,publickey,password,"
+            "keyboard-interactive"_s};
+}
+
+/// With ControlPersist, ssh discards the error output of a jump host and reports only that the
+/// connection was closed.
+bool mayHideJumpHostError(const QString &errors)
+{
+    return errors.contains("_exchange_identification"_L1) ||
+           errors.contains("closed by UNKNOWN"_L1);
+}
+
+/// Returns the refusal for a call that did not run to its end.
+SshRefusal explainAbortedCall(const SshExit &exit, std::chrono::seconds timeout)
+{
+    using enum SshRefusal::Kind;
+    switch (exit.reason) {
+    case SshExit::Reason::NotStarted:
+        if (exit.code == ENOENT)
+            return {Other, Text::tr("The program ssh is not installed on this computer"),
+                    Text::tr("Install the OpenSSH client")};
+        return {Other,
+                Text::tr("The program ssh failed to start: %1").arg(qt_error_string(exit.code))};
+    case SshExit::Reason::TimedOut:
+        return {ConnectionLost,
+                Text::tr("The host did not finish the command within %1 s").arg(timeout.count())};
+    case SshExit::Reason::TooMuchOutput:
+        return {Other, Text::tr("The host sent too much output")};
+    case SshExit::Reason::Cancelled:
+    case SshExit::Reason::Exited:
+        break;
+    }
+    return {Cancelled, Text::tr("The command was cancelled")};
+}
+
+RemoteResult resultOfReply(const RemoteShellReply &reply, const QString &user)
+{
+    using enum RemoteShellReply::State;
+    const RemoteOutput &result = reply.result;
+    if (reply.state == RanAsSshUser || reply.state == RanWithSudo ||
+        (reply.state != SudoRefused && result.exitCode == 0))
+        return result;
+    if (reply.state == Interrupted)
+        return tl::unexpected(SshRefusal{SshRefusal::Kind::ConnectionLost,
+                                         Text::tr("The connection to the host was lost")});
+    // A login shell such as nologin prints its message to the standard output.
+    const bool hasErrors = !result.errors.trimmed().isEmpty();
+    SshRefusal refusal = explainSshError(
+        hasErrors ? result.errors : QString::fromUtf8(result.output.right(kMaxSshErrorBytes)),
+        user);
+    if (refusal.kind == SshRefusal::Kind::ConnectionLost)
+        refusal.kind = SshRefusal::Kind::Unreachable;
+    return tl::unexpected(refusal);
+}
+
+} // namespace
+
+/// The progress of one command through the attempts to sign in.
+struct SshSession::Job {
+    RemoteCommand command;
+    QString unknownKeyFile; ///< The file in which the askpass script records a fingerprint.
+    RemoteResult result = tl::unexpected(explainAbortedCall({}, {}));
+    bool isPending = true;
+    bool isShared = true;
+    bool hadSshPassword = false;
+    RemoteShellOptions options = {};
+    QString unknownKey = {};
+
+    bool wasRefused(SshRefusal::Kind kind) const { return !result && result.error().kind == kind; }
+};
+
+SshSession::SshSession(SshAccess access, SignInQuestions questions)
+    : m_access(std::move(access)),
+      m_questions(std::move(questions)),
+      m_aliases(readHostAliases(userSshFolder())),
+      m_marker("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
+      m_state(m_folder.check())
+{
+    writePrivateFile(kAskpassFile, kAskpassScript.toByteArray());
+    QFile::setPermissions(m_folder.filePath(kAskpassFile), kPrivateFileMode | QFile::ExeOwner);
+    if (!m_access.password.isEmpty())
+        writePrivateFile(kSshPasswordFile, m_access.password.toUtf8() + '\n');
+}
+
+SshSession::~SshSession()
+{
+    for (const Login &login : std::as_const(m_logins)) {
+        if (!login.controlPath.isEmpty())
+            closeSharedConnection(login.controlPath);
+    }
+}
+
+QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
+                                    const CancelCheck &isCancelled)
+{
+    QList<Job> jobs;
+    for (const RemoteCommand &command : commands)
+        jobs.append({command, m_folder.filePath(u"unknown-key-%1"_s.arg(jobs.size()))});
+    for (int round = 0; round < kMaxSignInRounds && m_state; ++round) {
+        runPendingJobs(jobs, isCancelled);
+        if ((isCancelled && isCancelled()) || !prepareRetries(jobs))
+            break;
+    }
+    QList<RemoteResult> results;
+    for (const Job &job : std::as_const(jobs)) {
+        if (job.isPending && !m_state)
+            results.append(tl::unexpected(SshRefusal{.cause = m_state.error().text()}));
+        else
+            results.append(job.result);
+    }
+    return results;
+}
+
+SshConnection SshSession::connectionTo(const QString &host) const
+{
+    const QString user = m_lastUsers.value(host, m_access.user);
+    return connectionFor(host, user, true);
+}
+
+QProcessEnvironment SshSession::environment() const
+{
+    QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
+    variables.insert(u"SSH_ASKPASS"_s, m_folder.filePath(kAskpassFile));
+    variables.insert(u"SSH_ASKPASS_REQUIRE"_s, u"force"_s);
+    // Before version 8.4, OpenSSH uses SSH_ASKPASS only if DISPLAY is set.
+    if (variables.value(u"DISPLAY"_s).isEmpty())
+        variables.insert(u"DISPLAY"_s, u"none"_s);
+    return variables;
+}
+
+SshConnection SshSession::connectionFor(const QString &host, const QString &user,
+                                        bool isShared) const
+{
+    const Login login = m_logins.value(user + u'@' + host);
+    // ssh uses the first value of each option, so the defaults follow the user's arguments.
+    QStringList arguments;
+    if (!user.isEmpty())
+        arguments.append(u"-oUser="_s + user);
+    if (m_access.port > 0)
+        arguments.append(u"-oPort=%1"_s.arg(m_access.port));
+    if (!m_access.keyFile.isEmpty())
+        arguments.append(identityFileOption(m_access.keyFile));
+    if (!m_access.jumpHost.isEmpty())
+        arguments.append(u"-oProxyJump="_s + m_access.jumpHost);
+    arguments += m_access.extraArguments;
+    if (isShared && !login.controlPath.isEmpty())
+        arguments += {u"-oControlMaster=auto"_s, u"-oControlPersist=60"_s,
+                      u"-oControlPath="_s + login.controlPath};
+    else
+        arguments += {u"-oControlPersist=no"_s, u"-oControlPath=none"_s};
+    arguments += {u"-oConnectTimeout=15"_s, u"-oServerAliveInterval=10"_s,
+                  u"-oServerAliveCountMax=3"_s, u"-oBatchMode=no"_s, u"-oFingerprintHash=sha256"_s};
+    arguments += passwordOptions(!m_access.password.isEmpty());
+    return {m_aliases.value(host.toLower(), host), arguments, login.usesSudo,
+            login.sudoNeedsTerminal};
+}
+
+QString SshSession::userFor(const RemoteCommand &command) const
+{
+    return command.user.isEmpty() ? m_access.user : command.user;
+}
+
+SshSession::Login &SshSession::loginFor(const RemoteCommand &command)
+{
+    const QString key = userFor(command) + u'@' + command.host;
+    if (!m_logins.contains(key)) {
+        const QString path = m_folder.filePath(u"c%1"_s.arg(m_logins.size()));
+        m_logins.insert(key, {.controlPath = isUsableControlPath(path) ? path : QString()});
+    }
+    return m_logins[key];
+}
+
+QString SshSession::sudoPassword() const
+{
+    return m_access.sudoPassword.isEmpty() ? m_access.password : m_access.sudoPassword;
+}
+
+void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled)
+{
+    const QStringList variables = environment().toStringList();
+    QList<Job *> started;
+    QList<SshCall> calls;
+    QSet<QString> hostsTestingPassword;
+    for (Job &job : jobs) {
+        if (!job.isPending)
+            continue;
+        const Login &login = loginFor(job.command);
+        const bool needsSudo = job.command.privilege != RemoteCommand::Privilege::SshUser;
+        // Only a host that has asked for the sudo password receives it. Only one command tests it,
+        // because several failed attempts can lock the user out.
+        const bool sendsPassword = needsSudo && login.sudoNeedsPassword && !login.sudoRefusal;
+        if (sendsPassword && !login.isSudoPasswordAccepted) {
+            if (hostsTestingPassword.contains(job.command.host))
+                continue;
+            hostsTestingPassword.insert(job.command.host);
+        }
+        job.options = {m_marker, sendsPassword ? sudoPassword() : QString(),
+                       needsSudo && login.sudoNeedsTerminal};
+        job.hadSshPassword = !m_access.password.isEmpty();
+        const QString user = userFor(job.command);
+        m_lastUsers.insert(job.command.host, user);
+        calls.append(makeRemoteShellCall(
+            job.command, connectionFor(job.command.host, user, job.isShared), job.options));
+        calls.last().environment =
+            variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownKeyFile);
+        started.append(&job);
+    }
+    QList<SshExit> exits = runSshCalls(calls, isCancelled);
+    for (qsizetype i = 0; i < exits.size(); ++i)
+        finishAttempt(*started[i], std::move(exits[i]));
+}
+
+void SshSession::finishAttempt(Job &job, SshExit exit)
+{
+    using enum RemoteShellReply::State;
+    job.isPending = false;
+    job.unknownKey.clear();
+    if (exit.reason != SshExit::Reason::Exited) {
+        job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
+        return;
+    }
+    const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_marker);
+    job.result = resultOfReply(reply, userFor(job.command));
+    Login &login = loginFor(job.command);
+    const bool hadPassword = !job.options.sudoPassword.isEmpty();
+    if (job.result) {
+        login.usesSudo = reply.state == RanWithSudo;
+        login.isSudoPasswordAccepted |= hadPassword && login.usesSudo;
+    } else if (reply.state == SudoRefused && job.wasRefused(SshRefusal::Kind::NeedsTerminal)) {
+        login.sudoNeedsTerminal = true;
+        job.isPending = !job.options.usesTerminal;
+    } else if (reply.state == SudoRefused && hadPassword) {
+        login.sudoRefusal = job.result.error();
+    } else if (reply.state == SudoRefused && login.sudoRefusal) {
+        job.result = tl::unexpected(*login.sudoRefusal);
+    } else if (const Result<QByteArray> key = readRegularFile(job.unknownKeyFile)) {
+        QFile::remove(job.unknownKeyFile);
+        job.unknownKey = QString::fromLatin1(key->trimmed());
+        job.result = tl::unexpected(explainSshError(u"Host key verification failed"_s, {}));
+    } else if (reply.state == NotStarted && job.isShared &&
+               mayHideJumpHostError(reply.result.errors)) {
+        job.isShared = false;
+        job.isPending = true;
+    }
+}
+
+bool SshSession::prepareRetries(QList<Job> &jobs)
+{
+    // The questions wait until every host has given its answer, so that each is asked only once.
+    if (std::ranges::any_of(jobs, &Job::isPending))
+        return true;
+    if (askToTrustHostKeys(jobs))
+        return true;
+    for (Job &job : jobs) {
+        if (job.wasRefused(SshRefusal::Kind::NeedsSshPassword) && !job.hadSshPassword) {
+            job.isPending = obtainPassword(PasswordKind::Ssh, job.command.host);
+        } else if (job.wasRefused(SshRefusal::Kind::NeedsSudoPassword) &&
+                   job.options.sudoPassword.isEmpty() && !loginFor(job.command).sudoRefusal) {
+            job.isPending = obtainPassword(PasswordKind::Sudo, job.command.host);
+            loginFor(job.command).sudoNeedsPassword = job.isPending;
+        }
+        job.isShared = true;
+    }
+    return std::ranges::any_of(jobs, &Job::isPending);
+}
+
+bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
+{
+    QList<HostKey> keys;
+    for (const Job &job : std::as_const(jobs)) {
+        const HostKey key{job.command.host, job.unknownKey};
+        if (!key.fingerprint.isEmpty() && !keys.contains(key) && !m_declinedKeys.contains(key))
+            keys.append(key);
+    }
+    if (keys.isEmpty())
+        return false;
+    if (!m_questions.trustHostKeys || !m_questions.trustHostKeys(keys)) {
+        m_declinedKeys += keys;
+        return false;
+    }
+    for (const HostKey &key : std::as_const(keys))
+        m_trustedKeys += key.fingerprint.toLatin1() + '\n';
+    writePrivateFile(kTrustedKeysFile, m_trustedKeys);
+    for (Job &job : jobs) {
+        job.isPending = keys.contains(HostKey{job.command.host, job.unknownKey});
+        job.isShared = true;
+    }
+    return true;
+}
+
+bool SshSession::obtainPassword(PasswordKind kind, const QString &host)
+{
+    const bool isForSsh = kind == PasswordKind::Ssh;
+    if (!(isForSsh ? m_access.password : sudoPassword()).isEmpty())
+        return true;
+    if (!m_questions.askForPassword || m_askedPasswords.contains(kind))
+        return false;
+    m_askedPasswords.append(kind);
+    const QString password = m_questions.askForPassword(kind, host);
+    (isForSsh ? m_access.password : m_access.sudoPassword) = password;
+    if (isForSsh && !password.isEmpty())
+        writePrivateFile(kSshPasswordFile, password.toUtf8() + '\n');
+    return !password.isEmpty();
+}
+
+void SshSession::writePrivateFile(const QString &name, const QByteArray &bytes)
+{
+    if (m_state)
+        m_state = writeFile(m_folder.filePath(name), bytes, kPrivateFileMode);
+}
+
+} // namespace das

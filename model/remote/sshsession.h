@@ -1,0 +1,139 @@
+#pragma once
+
+/// \file
+/// Runs shell scripts on hosts with OpenSSH. This is the only place that starts ssh. The import and
+/// the inspection of a cluster use it directly, and Ansible reuses its connections and settings.
+
+#include "remote/runfolder.h"
+#include "remote/sshaccess.h"
+#include "remote/sshrefusal.h"
+#include "support/longwork.h"
+
+#include <QHash>
+#include <QProcessEnvironment>
+
+#include <chrono>
+#include <optional>
+
+namespace das {
+
+struct SshExit;
+
+/// The key of a host, or of its jump host, that is not yet in the user's known_hosts file.
+struct HostKey {
+    QString host;        ///< The RemoteCommand::host whose connection needs the key.
+    QString fingerprint; ///< The fingerprint as ssh prints it, starting with "SHA256:".
+
+    bool operator==(const HostKey &) const = default;
+};
+
+enum class PasswordKind : quint8 { Ssh, Sudo };
+
+/// The questions that signing in can raise. An empty function declines its question.
+struct SignInQuestions {
+    /// Asks whether ssh may add `keys` to the known hosts. A changed key is never offered.
+    std::function<bool(const QList<HostKey> &keys)> trustHostKeys = {};
+    /// Asks for a password that `host` requires. Each kind is asked at most once in a session.
+    /// Return an empty string to decline.
+    std::function<QString(PasswordKind kind, const QString &host)> askForPassword = {};
+};
+
+/// A POSIX shell script to run on a host.
+struct RemoteCommand {
+    enum class Privilege : quint8 {
+        SshUser,
+        Root, ///< Uses sudo, unless the SSH user is root.
+        /// Runs the script as the SSH user, and again with sudo if it exits with kExitDenied.
+        RootIfDenied,
+    };
+    static constexpr int kExitDenied = 4;
+
+    QString host; ///< An address, a host name or an alias of the SSH configuration.
+    /// The text of the script. It never appears on a command line or in a file on the host. The
+    /// script finds its own text in the shell variable `das_script`, and $0 is "node.sh".
+    QByteArray script;
+    QStringList arguments = {};
+    Privilege privilege = Privilege::SshUser;
+    QString user = {}; ///< Overrides SshAccess::user.
+    std::chrono::seconds timeout{180};
+};
+
+/// The result of a script that ran to its end.
+struct RemoteOutput {
+    int exitCode = 0;
+    QByteArray output; ///< The standard output, without banners and messages of the login shell.
+    QString errors;    ///< The last few kilobytes of the standard error output.
+};
+
+using RemoteResult = tl::expected<RemoteOutput, SshRefusal>;
+
+/// The settings with which another program, such as Ansible, reaches a host as the session does.
+struct SshConnection {
+    QString destination;   ///< The host, or its alias in the user's SSH configuration.
+    QStringList arguments; ///< All options for ssh, in the form that sftp and scp accept too.
+    bool usesSudo = false; ///< True if the last command on this host ran with sudo.
+    bool sudoNeedsTerminal = false;
+};
+
+/// Keeps one shared connection to each host, and the answers to the sign-in questions. Use a
+/// session from one thread only.
+class SshSession {
+public:
+    SshSession(SshAccess access, SignInQuestions questions);
+    ~SshSession();
+    Q_DISABLE_COPY_MOVE(SshSession)
+
+    /// Runs the commands in parallel, and returns their results in the same order. Asks the sign-in
+    /// questions as needed. A host that falls silent is given up after about half a minute.
+    QList<RemoteResult> run(const QList<RemoteCommand> &commands, const CancelCheck &isCancelled);
+
+    /// Returns the access settings, including the passwords that the user has entered.
+    const SshAccess &access() const { return m_access; }
+    /// Returns the settings for a host on which run() has run a command.
+    SshConnection connectionTo(const QString &host) const;
+    /// Returns the environment that ssh needs with the arguments of connectionTo().
+    QProcessEnvironment environment() const;
+    /// Returns the session's private folder, which may hold files with passwords.
+    const RunFolder &folder() const { return m_folder; }
+
+private:
+    struct Job;
+
+    /// What the session has learned about one user on one host.
+    struct Login {
+        QString controlPath; ///< The socket of the shared connection, or empty if there is none.
+        bool usesSudo = false;
+        bool sudoNeedsTerminal = false;
+        bool sudoNeedsPassword = false;
+        bool isSudoPasswordAccepted = false;
+        /// Set if sudo refused although it had the password, which is then never sent again.
+        std::optional<SshRefusal> sudoRefusal = {};
+    };
+
+    SshConnection connectionFor(const QString &host, const QString &user, bool isShared) const;
+    QString userFor(const RemoteCommand &command) const;
+    Login &loginFor(const RemoteCommand &command);
+    QString sudoPassword() const;
+    void runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled);
+    void finishAttempt(Job &job, SshExit exit);
+    /// Asks the questions that the jobs have raised. Returns true if a job should run again.
+    bool prepareRetries(QList<Job> &jobs);
+    bool askToTrustHostKeys(QList<Job> &jobs);
+    /// Returns true if the password is available, after asking for it if necessary.
+    bool obtainPassword(PasswordKind kind, const QString &host);
+    void writePrivateFile(const QString &name, const QByteArray &bytes);
+
+    SshAccess m_access;
+    SignInQuestions m_questions;
+    RunFolder m_folder;
+    QHash<QString, QString> m_aliases;
+    QByteArray m_marker;
+    Result<> m_state;                    ///< Holds an error if the folder cannot be written.
+    QHash<QString, Login> m_logins;      ///< The logins by "USER@HOST".
+    QHash<QString, QString> m_lastUsers; ///< The user of the last command, by host.
+    QByteArray m_trustedKeys;            ///< The accepted fingerprints, one on each line.
+    QList<HostKey> m_declinedKeys;
+    QList<PasswordKind> m_askedPasswords;
+};
+
+} // namespace das

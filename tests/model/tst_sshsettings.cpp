@@ -1,0 +1,111 @@
+#include "remote/sshaccess.h"
+#include "remote/sshconfig.h"
+#include "remote/sshrefusal.h"
+#include "support/fileio.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace das {
+
+/// Tests the parts of the SSH layer that need no connection.
+class TestSshSettings : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+
+    QString createFile(const QString &name, const QByteArray &content) const
+    {
+        const QString path = m_folder.filePath(name);
+        return writeFile(path, content, kPrivateFileMode) ? path : QString();
+    }
+
+private slots:
+    void errors_are_explained_data()
+    {
+        using enum SshRefusal::Kind;
+        QTest::addColumn<QString>("output");
+        QTest::addColumn<int>("kind");
+        QTest::addColumn<QString>("expectedText");
+        const auto add = [](const char *output, SshRefusal::Kind kind, const char *text) {
+            QTest::newRow(output) << QString::fromUtf8(output) << int(kind)
+                                  << QString::fromUtf8(text);
+        };
+        add("ssh: connect to host a port 22: Connection refused", Unreachable, "ssh.port");
+        add("Connection timed out during banner exchange", Unreachable, "timed out");
+        add("ssh: Could not resolve hostname a", Unreachable, "name is unknown");
+        add("Host key verification failed.", UnknownHostKey, "not trusted");
+        add("HOST IDENTIFICATION HAS CHANGED! Host key verification failed.", Other, "has changed");
+        add("no matching host key type found. Their offer: ssh-rsa", Other, "HostKeyAlgorithms");
+        add("Permission denied (publickey).", AccessDenied, "Access denied for admin");
+        add("guest@jump: Permission denied (publickey,password).", NeedsSshPassword, "for guest");
+        add("sh: 1: sudo: not found", Other, "Install sudo");
+        add("Missing sudo password", NeedsSudoPassword, "requires a password");
+        add("Incorrect sudo password", AccessDenied, "is wrong");
+        add("admin is not in the sudoers file.", AccessDenied, "sudoers");
+        add("sudo: a password is required, sudo: may not become root", AccessDenied, "become root");
+        add("sudo: sorry, you must have a tty to run sudo", NeedsTerminal, "requiretty");
+        add("Data could not be sent to remote host", ConnectionLost, "was lost");
+        add("Failed to connect to the host via ssh: odd.", Other, "odd");
+    }
+
+    void errors_are_explained()
+    {
+        QFETCH(QString, output);
+        QFETCH(int, kind);
+        QFETCH(QString, expectedText);
+        const SshRefusal refusal = explainSshError(output, u"admin"_s);
+        QCOMPARE(int(refusal.kind), kind);
+        QVERIFY2(refusal.text().contains(expectedText), qPrintable(refusal.text()));
+    }
+
+    void unknown_error_is_one_short_line()
+    {
+        const QString cause = explainSshError(u"first\n\x1b"_s + QString(9000, u'x'), {}).cause;
+        QVERIFY(cause.startsWith(u'x'));
+        QVERIFY(cause.size() < 400);
+    }
+
+    void ansible_settings_take_precedence()
+    {
+        const QString file =
+            createFile(u"settings.yml"_s,
+                       "ansible_port: 2222\n"
+                       "ansible_ssh_private_key_file: keys/das\n"
+                       "ansible_ssh_common_args: -o 'ProxyCommand=ssh -W %h:%p \"a b\"' -F a\\ b\n"
+                       "ansible_become_password: !unsafe \"{{x\"\n"
+                       "das_user: wso2\n"
+                       "unrelated: \"{{ template }}\"\n");
+        const SshAccess expected{
+            .user = u"admin"_s,
+            .port = 2222,
+            .keyFile = m_folder.filePath(u"keys/das"_s),
+            .owner = u"wso2"_s,
+            .sudoPassword = u"{{x"_s,
+            .extraArguments = {u"-o"_s, u"ProxyCommand=ssh -W %h:%p \"a b\""_s, u"-F"_s, u"a b"_s}};
+        QVERIFY(withAnsibleSettings({.user = u"admin"_s, .port = 22}, file) == expected);
+    }
+
+    void unusable_ansible_settings_are_rejected()
+    {
+        for (const char *yaml : {"- a", "a: [", "ansible_user: '{{ me }}'", "ansible_port: ssh",
+                                 "ansible_password: !vault abc"})
+            QVERIFY2(!withAnsibleSettings({}, createFile(u"settings.yml"_s, yaml)), yaml);
+    }
+
+    void only_an_unambiguous_alias_is_used()
+    {
+        createFile(u"das.conf"_s, "Host das1\n  hostname = 192.0.2.1 # The first node.\n");
+        createFile(u"config"_s, "Include *.conf\n"
+                                "Host das2\nHostName 192.0.2.2\nHost 192.0.2.2\nPort 22\n"
+                                "Host das3\nHostName 192.0.2.3\nHost other\nHostName 192.0.2.3\n"
+                                "Host das*\nHostName 192.0.2.4\n");
+        const QHash<QString, QString> expected{{u"192.0.2.1"_s, u"das1"_s}};
+        QCOMPARE(readHostAliases(m_folder.path()), expected);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestSshSettings)
+#include "tst_sshsettings.moc"

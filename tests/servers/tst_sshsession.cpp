@@ -1,0 +1,137 @@
+#include "remote/sshsession.h"
+#include "support/fileio.h"
+#include "support/sshserver.h"
+
+#include <QDeadlineTimer>
+#include <QTest>
+
+namespace das {
+
+/// Runs scripts through a real SSH server whose login prints a greeting.
+class TestSshSession : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+    test::SshServer m_server;
+    QList<HostKey> m_offeredKeys;
+
+    SshAccess access() const
+    {
+        return {.port = m_server.port(),
+                .keyFile = m_folder.filePath(u"my key"_s),
+                .extraArguments = {u"-Fnone"_s, u"-oIdentitiesOnly=yes"_s,
+                                   u"-oUserKnownHostsFile="_s + m_folder.filePath(u"known"_s)}};
+    }
+
+    SignInQuestions answerHostKeys(bool isTrusted)
+    {
+        return {.trustHostKeys = [this, isTrusted](const QList<HostKey> &keys) {
+            m_offeredKeys += keys;
+            return isTrusted;
+        }};
+    }
+
+    static RemoteCommand command(const QByteArray &script, const QStringList &arguments = {})
+    {
+        return {u"127.0.0.1"_s, script, arguments};
+    }
+
+    qsizetype signInCount() const { return m_server.output().count("Accepted"); }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("sshd");
+        test::SshServer::makeKey(access().keyFile);
+        const QByteArray entry =
+            "command=\"echo Welcome; echo Hello >&2; eval \\\"$SSH_ORIGINAL_COMMAND\\\"\" " +
+            readFile(access().keyFile + u".pub"_s).value();
+        QVERIFY(writeFile(m_folder.filePath(u"authorized"_s), entry, kPrivateFileMode));
+        QVERIFY(m_server.start(m_folder.filePath(u"authorized"_s)));
+    }
+
+    void init()
+    {
+        m_offeredKeys.clear();
+        QFile::remove(m_folder.filePath(u"known"_s));
+    }
+
+    void declined_host_key_prevents_the_sign_in()
+    {
+        SshSession session(access(), answerHostKeys(false));
+        const RemoteResult result = session.run({command("true"), command("true")}, {}).first();
+        QVERIFY(!result);
+        QCOMPARE(result.error().kind, SshRefusal::Kind::UnknownHostKey);
+        QCOMPARE(m_offeredKeys.size(), 1);
+        QCOMPARE(m_offeredKeys.first().fingerprint.size(), 50);
+        QCOMPARE(signInCount(), 0);
+    }
+
+    void script_gets_its_arguments_and_returns_only_its_own_output()
+    {
+        SshSession session(access(), answerHostKeys(true));
+        const QByteArray script = "printf '%s|' \"$0\" \"$@\" \"$das_script\"; echo oops >&2";
+        const RemoteResult result = session.run({command(script, {u"a 'b"_s, {}})}, {}).first();
+        QVERIFY2(result, qPrintable(result ? QString() : result.error().text()));
+        QCOMPARE(result->output, "node.sh|a 'b||" + script + '|');
+        QCOMPARE(result->errors, u"oops\n"_s);
+    }
+
+    void commands_share_one_connection_and_keep_their_exit_codes()
+    {
+        SshSession session(access(), answerHostKeys(true));
+        const qsizetype before = signInCount();
+        for (const int code : {0, 4, 255}) {
+            const RemoteResult result =
+                session.run({command("exit " + QByteArray::number(code))}, {}).first();
+            QVERIFY(result);
+            QCOMPARE(result->exitCode, code);
+        }
+        QCOMPARE(signInCount(), before + 1);
+    }
+
+    void destructor_closes_the_shared_connection()
+    {
+        const auto isIdle = [this] {
+            return m_server.output().count("Disconnected from user") == signInCount();
+        };
+        QVERIFY(SshSession(access(), answerHostKeys(true)).run({command("true")}, {}).first());
+        QTRY_VERIFY(isIdle());
+    }
+
+    void error_output_is_bounded()
+    {
+        SshSession session(access(), answerHostKeys(true));
+        const RemoteResult result = session.run({command("yes | head -c 999999 >&2")}, {}).first();
+        QVERIFY(result);
+        QVERIFY(result->errors.size() < 10000);
+    }
+
+    void cancelling_ends_a_running_command()
+    {
+        SshSession session(access(), answerHostKeys(true));
+        const QDeadlineTimer deadline(500);
+        const RemoteResult result =
+            session.run({command("sleep 3")}, [&] { return deadline.hasExpired(); }).first();
+        QVERIFY(!result);
+        QCOMPARE(result.error().kind, SshRefusal::Kind::Cancelled);
+    }
+
+    void changed_host_key_is_never_offered()
+    {
+        test::SshServer::makeKey(m_folder.filePath(u"old"_s));
+        const QByteArray entry = "[127.0.0.1]:" + QByteArray::number(m_server.port()) + ' ' +
+                                 readFile(m_folder.filePath(u"old.pub"_s)).value();
+        QVERIFY(writeFile(m_folder.filePath(u"known"_s), entry, kPrivateFileMode));
+        SshSession session(access(), answerHostKeys(true));
+        const RemoteResult result = session.run({command("true")}, {}).first();
+        QVERIFY(!result);
+        QCOMPARE(result.error().cause, u"The host key has changed"_s);
+        QVERIFY(m_offeredKeys.isEmpty());
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestSshSession)
+#include "tst_sshsession.moc"
