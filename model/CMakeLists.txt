@@ -54,6 +54,7 @@ set(sources
     profile/strictxmlreader.cpp
     pack/jardownloads.cpp
     pack/jars.cpp
+    pack/missingdrivers.cpp
     pack/packproduct.cpp
     pack/cachingpack.cpp
     pack/packsource.cpp
@@ -93,6 +94,7 @@ set(sources
     validate/portrules.cpp
     validate/ruletools.cpp
     validate/sparkrules.cpp
+    validate/sshrules.cpp
     validate/storerules.cpp
     validate/syncrules.cpp
     validate/textrules.cpp
@@ -124,10 +126,11 @@ set(sources
     export/filesums.cpp
     export/nodefiles.cpp
     export/nodereadme.cpp
-    export/nodescripts.cpp
+    export/nodescript.cpp
     export/report.cpp
     export/runbook.cpp
     export/samplepackzip.cpp
+    export/snapshotscript.cpp
     export/stagedfolder.cpp
     export/vaultsteps.cpp
     export/wholepack.cpp
@@ -154,17 +157,27 @@ set(sources
     import/homeroles.cpp
     import/homesettings.cpp
     import/importhomes.cpp
-    rollout/nodesnapshots.cpp
-    rollout/nodesurvey.cpp
-    rollout/hostkeys.cpp
-    rollout/leftnodes.cpp
-    rollout/playbooks.cpp
-    rollout/remoteimport.cpp
-    rollout/rollout.cpp
-    rollout/rolloutschedule.cpp
-    rollout/rolloutprogress.cpp
-    rollout/rolloutrecords.cpp
-    rollout/runfolder.cpp
+    remote/remoteimport.cpp
+    remote/remoteshell.cpp
+    remote/runfolder.cpp
+    remote/sshaccess.cpp
+    remote/sshconfig.cpp
+    remote/sshprocess.cpp
+    remote/sshrefusal.cpp
+    remote/sshsession.cpp
+    cluster/clusterinspector.cpp
+    cluster/clusterstate.cpp
+    cluster/hostsettings.cpp
+    cluster/nodehistory.cpp
+    deploy/ansiblerunner.cpp
+    deploy/deployment.cpp
+    deploy/deploymentrecords.cpp
+    deploy/deploymentrun.cpp
+    deploy/nodeprogress.cpp
+    deploy/pendingchanges.cpp
+    deploy/runidentity.cpp
+    deploy/schedule.cpp
+    deploy/waves.cpp
 )
 
 # Each folder becomes a library das_<folder> that links the libraries of the folders listed before it.
@@ -198,7 +211,9 @@ target_link_libraries(das_verify PRIVATE Qt6::Xml)
 target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)
-target_link_libraries(das_rollout PRIVATE yaml-cpp)
+target_link_libraries(das_remote PRIVATE yaml-cpp)
+target_link_libraries(das_cluster PRIVATE yaml-cpp)
+target_link_libraries(das_deploy PRIVATE yaml-cpp)
 
 if(DAS_SANITIZE MATCHES "undefined")
     # RapidJSON 1.1.0 triggers the undefined-behaviour sanitizer in its own code, for example by adding an offset to

@@ -4,7 +4,7 @@
 /// Reads the datasources, registry mounts and cluster settings of an installation folder.
 ///
 /// A deployment (model/change) uses the result to preserve existing names, such as datasource
-/// names. The import of a cluster (model/import, model/rollout) builds a plan from the result.
+/// names. The import of a cluster (model/import, model/remote) builds a plan from the result.
 #include "pack/packfiles.h"
 
 namespace das {

@@ -47,8 +47,9 @@ IssueDraft plannedChangeIssue(const EditTemplate &editRule, const HomeReading &h
                 reason + u'.', Text::tr("Set \"%1\" there").arg(plannedValue)};
     return {u"import.change"_s,
             currentValue.isEmpty()
-                ? Text::tr("%1: `das-setup apply` would write \"%2\"").arg(home.id, plannedValue)
-                : Text::tr("%1: `das-setup apply` would change \"%2\" to \"%3\"")
+                ? Text::tr("%1: `das-setup deploy --local` would write \"%2\"")
+                      .arg(home.id, plannedValue)
+                : Text::tr("%1: `das-setup deploy --local` would change \"%2\" to \"%3\"")
                       .arg(home.id, currentValue, plannedValue),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(reason),
             Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};

@@ -70,7 +70,7 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const Cancel
         });
 }
 
-RolloutPreparation databasePreparationStep(const ClusterWork &work)
+DatabasePreparation databasePreparationStep(const ClusterWork &work)
 {
     return [work](const CancelCheck &isCancelled) -> Result<QString> {
         const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);

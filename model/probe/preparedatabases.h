@@ -1,6 +1,6 @@
 #pragma once
 
-#include "rollout/rollout.h"
+#include "deploy/deployment.h"
 #include "support/longwork.h"
 
 namespace das {
@@ -25,6 +25,6 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
 
 /// Returns a deployment step that creates the missing databases and tables. The step fails if
 /// prepareDatabases() fails, or if some databases can only be created by an administrator.
-RolloutPreparation databasePreparationStep(const ClusterWork &work);
+DatabasePreparation databasePreparationStep(const ClusterWork &work);
 
 } // namespace das

@@ -4,7 +4,7 @@
 /// Declares the building blocks of the connection tests, which the code calls probes.
 ///
 /// A Probe turns a plan into one ProbeTask per server or host name. A task performs several checks
-/// and reports each result through a ProbeRun. `das-setup probe` and the wizard's connection tests
+/// and reports each result through a ProbeRun. `das-setup test` and the wizard's connection tests
 /// run the tasks with ProbeRunner.
 
 #include "plan/clusterplan.h"
@@ -110,7 +110,7 @@ struct ProbeInput {
 /// One kind of connection test, such as the HBase test. To add a new kind, declare a factory
 /// function in probecatalog.h and add it to the list in probeCatalog().
 struct Probe {
-    /// The name that `das-setup probe --only` accepts, such as "hbase".
+    /// The name that `das-setup test --only` accepts, such as "hbase".
     QString name;
     /// The translated title, such as "HBase".
     QString title;

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Lists all connection tests, and creates their tasks for `das-setup probe` and the wizard.
+/// Lists all connection tests, and creates their tasks for `das-setup test` and the wizard.
 
 #include "probe/probe.h"
 

@@ -178,7 +178,7 @@ void otherCommitter(const VerdictInput &c)
                   .arg(c.plan.deploymentSync.kind == SyncKind::Svn
                            ? c.plan.deploymentSync.autoCommitNode
                            : Text::tr("the node that commits")),
-              Text::tr("Set AutoCommit to false on this node: das-setup apply"));
+              Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
 }
 
 void nothingCommitted(const VerdictInput &c)

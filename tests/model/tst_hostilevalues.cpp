@@ -54,7 +54,7 @@ Result<> writeAll(const ClusterPlan &plan, const Secrets &secrets, const QString
                 return written;
         }
         if (const Result<> written =
-                write(below + u"plan.yml"_s, ansibleHostVars(profile, plan, node, *computed));
+                write(below + u"plan.yml"_s, ansibleHostVars(profile, plan, node));
             !written)
             return written;
         changes.append(*computed);

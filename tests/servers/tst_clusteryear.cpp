@@ -4,7 +4,6 @@
 #include "plan/planjson.h"
 #include "plan/secrets.h"
 #include "profile/profilecatalog.h"
-#include "rollout/nodesurvey.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/networksandbox.h"
@@ -13,7 +12,6 @@
 #include "support/sshcluster.h"
 
 #include <QDir>
-#include <QJsonDocument>
 #include <QProcess>
 #include <QTest>
 
@@ -189,10 +187,9 @@ private slots:
         QVERIFY2(done.out.contains("removed     receiver2 (192.0.2.21)"), done.out.constData());
         verifyAllAreNew();
         QCOMPARE(news(), u"-receiver2 +receiver2-new -indexer2"_s);
-        const QByteArray memory =
-            *readFile(m_plan.nodes.first().home + u"/das-setup-backup/cluster.json"_s);
-        const QJsonObject found{{u"memory"_s, QJsonDocument::fromJson(memory).object()}};
-        QCOMPARE(nodeSurvey({}, found).left.size(), 2); // --back tells of them
+        const QByteArray history =
+            *readFile(m_plan.nodes.first().home + u"/das-setup-backup/history"_s);
+        QCOMPARE(history.count("\nremoved="), 2);
         for (const NodePlan &stopped : {old, gone})
             QCOMPARE(test::firstDifference(m_cluster.snapshotHome(stopped),
                                            m_cluster.homeSnapshots[stopped.id]),

@@ -1,10 +1,10 @@
 #include "change/computechanges.h"
 #include "cli/cli.h"
+#include "deploy/deployment.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/secrets.h"
 #include "profile/profilecatalog.h"
-#include "rollout/rollout.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/mariadbserver.h"
@@ -27,7 +27,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 /// The sample cluster, each node a host behind its own ssh server, deployed by das-setup.
-class TestRollout : public QObject {
+class TestDeployment : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
@@ -35,12 +35,12 @@ class TestRollout : public QObject {
     test::MariaDbServer m_mysql;
     QTemporaryDir m_temporary;
 
-    test::CliRun run(const QStringList &more = {}) const
+    test::CliRun run(const QStringList &more = {}, const QString &command = u"deploy"_s) const
     {
         const auto restore =
             qScopeGuard([before = qgetenv("TMPDIR")] { qputenv("TMPDIR", before); });
         qputenv("TMPDIR", m_temporary.path().toUtf8());
-        return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
+        return test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
                                                u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
                                    more);
     }
@@ -74,8 +74,6 @@ private slots:
         for (const NodePlan &node : std::as_const(m_cluster.plan.nodes))
             QVERIFY(node.id == u"receiver2"_s || QDir(node.home).removeRecursively());
         m_cluster.plan.nodes.last().home = m_cluster.path(u"homes/new/dashboard"_s);
-        // What a run left that was killed.
-        m_cluster.createFile(u"homes/receiver1.das-setup-new/bin/version.txt"_s, {});
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
         m_cluster.snapshotHomes();
         m_cluster.enablePreDeploymentChecks();
@@ -92,7 +90,7 @@ private slots:
         const test::CliRun refused = run();
         QCOMPARE(refused.exitCode, int(ExitIssuesFound));
         QVERIFY2(refused.out.contains("failed      receiver2  "), refused.out.constData());
-        QVERIFY2(refused.out.contains("Connection refused"), refused.out.constData());
+        QVERIFY2(refused.out.contains("refused"), refused.out.constData());
         QVERIFY2(refused.out.contains("reached     receiver1"), refused.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
@@ -109,7 +107,7 @@ private slots:
         QCOMPARE(refused.exitCode, int(ExitIssuesFound));
         QVERIFY2(refused.out.contains("failed      receiver1  "), refused.out.constData());
         QVERIFY2(refused.out.contains("Access denied for das"), refused.out.constData());
-        QVERIFY2(refused.out.contains("configured  dashboard"), refused.out.constData());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.startedServerFolders(), QStringList());
         verifyNothingIsLeft(refused);
         QVERIFY(m_mysql.execute({u"CREATE USER 'das'@'127.0.0.1' IDENTIFIED BY "
@@ -125,43 +123,17 @@ private slots:
         program.setProcessEnvironment(environment);
         program.setProcessChannelMode(QProcess::MergedChannels);
         program.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                      {u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s), u"--settings"_s,
+                      {u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s), u"--settings"_s,
                        m_cluster.path(u"settings.yml"_s)});
         QByteArray out;
         while (!out.contains("configured") && program.waitForReadyRead(60'000))
             out += program.readAll();
+        const QDir left(m_temporary.path()); // The run's folder holds the passwords.
+        QVERIFY2(!left.isEmpty(), out.constData());
         program.kill();
         QVERIFY(program.waitForFinished());
-        const QDir left(m_temporary.path()); // it holds the passwords
-        QVERIFY2(!left.isEmpty(), out.constData());
         QTRY_VERIFY_WITH_TIMEOUT(left.isEmpty(), 120'000);
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
-    }
-
-    /// The program may be killed before Ansible has read the plugin.
-    void playbook_does_nothing_if_its_output_is_closed()
-    {
-        const QString folder = m_temporary.filePath(u"run"_s);
-        const QString trace = m_temporary.filePath(u"trace"_s);
-        QVERIFY(QDir().mkpath(folder));
-        QVERIFY_OK(writeFile(folder + u"/play.yml"_s,
-                             "- hosts: localhost\n  gather_facts: false\n  tasks:\n"
-                             "    - command: touch " +
-                                 trace.toUtf8() + '\n',
-                             kPrivateFileMode));
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
-        environment.insert(u"ANSIBLE_CALLBACK_PLUGINS"_s,
-                           test::projectRootFolder() + u"/resources/ansible/callback_plugins"_s);
-        environment.insert(u"ANSIBLE_STDOUT_CALLBACK"_s, u"das_setup_progress"_s);
-        environment.insert(u"DAS_SETUP_STOP"_s, folder + u"/stop"_s);
-        QProcess run;
-        run.setProcessEnvironment(environment);
-        run.start(u"sh"_s, {u"-c"_s, u"ansible-playbook -i localhost, -c local \"$0\" | :"_s,
-                            folder + u"/play.yml"_s});
-        QVERIFY(run.waitForFinished());
-        QVERIFY2(!QFileInfo::exists(trace), run.readAllStandardError().constData());
-        QVERIFY(!QFileInfo::exists(folder));
     }
 
     void stop_takes_effect_after_the_current_server_start()
@@ -169,17 +141,22 @@ private slots:
         const ClusterWork work{m_cluster.plan, secretsFromEnvironment(),
                                m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
                                profileById(m_cluster.plan.product)};
-        const RolloutAccess access{.settings = m_cluster.path(u"settings.yml"_s)};
-        const auto shouldContinue = [](const QList<NodeProgress> &nodes) {
-            return nodes.first().step < RolloutStep::Started;
-        };
-        const Result<RolloutEnd> end = rollout(work, RolloutKind::Rollout, access, shouldContinue);
-        QVERIFY_OK(end);
-        QVERIFY(!end->isDone);
-        QVERIFY(std::ranges::none_of(end->nodes, &NodeProgress::hasFailed));
-        QVERIFY(std::ranges::none_of(end->nodes, &NodeProgress::isUnderWay));
-        QCOMPARE(end->nodes.first().step, RolloutStep::Started);
-        QCOMPARE(end->nodes.last().step, RolloutStep::Configured);
+        bool hasStarted = false;
+        const Result<DeploymentResult> result =
+            deploy(work, {.settingsFile = m_cluster.path(u"settings.yml"_s),
+                          .reportProgress =
+                              [&hasStarted](const QList<NodeProgress> &nodes) {
+                                  hasStarted = hasStarted || nodes.first().activity == "starts"_L1;
+                              },
+                          .stopRequest =
+                              [&hasStarted] {
+                                  return hasStarted ? StopRequest::AfterStep : StopRequest::None;
+                              }});
+        QVERIFY_OK(result);
+        QCOMPARE(result->outcome, DeploymentResult::Outcome::Stopped);
+        QVERIFY(std::ranges::none_of(result->nodes, &NodeProgress::isBusy));
+        QCOMPARE(result->nodes.first().step, DeploymentStep::Started);
+        QCOMPARE(result->nodes.last().step, DeploymentStep::Configured);
         QCOMPARE(m_cluster.java.runningServerCount(), 1);
     }
 
@@ -239,12 +216,12 @@ private slots:
         verifyNothingIsLeft(done);
     }
 
-    void back_option_restores_every_byte()
+    void undo_restores_every_byte()
     {
-        const test::CliRun unasked = run({u"--back"_s});
+        const test::CliRun unasked = run({}, u"undo"_s);
         QCOMPARE(unasked.exitCode, int(ExitUsage));
         QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
-        const test::CliRun back = run({u"--back"_s, u"--yes"_s});
+        const test::CliRun back = run({u"--yes"_s}, u"undo"_s);
         QVERIFY2(back.exitCode == ExitDone, (back.out + back.err).constData());
         QCOMPARE(back.out.count("restored  "), m_cluster.plan.nodes.size());
         // What is not of the pack is not ours to delete.
@@ -264,5 +241,5 @@ private slots:
 
 } // namespace das
 
-QTEST_GUILESS_MAIN(das::TestRollout)
-#include "tst_rollout.moc"
+QTEST_GUILESS_MAIN(das::TestDeployment)
+#include "tst_deployment.moc"

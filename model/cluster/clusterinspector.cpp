@@ -1,0 +1,211 @@
+#include "cluster/clusterinspector.h"
+
+#include "export/ansiblevars.h"
+#include "support/oneline.h"
+#include "support/process.h"
+#include "support/text.h"
+
+#include <QProcess>
+#include <QRegularExpression>
+
+namespace das {
+
+namespace {
+
+/// node.sh can wait for a job that stops a server, starts it, and starts it again after a failure.
+constexpr int kTimeoutsPerCommand = 4;
+constexpr std::chrono::seconds kConnectionAllowance{120};
+constexpr qsizetype kMaxCauseLength = 600;
+
+/// Runs a command on this computer as the current user, in the way that SshSession runs it on a
+/// host.
+NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &isCancelled)
+{
+    QProcess shell;
+    shell.start(u"sh"_s,
+                QStringList{u"-c"_s, uR"(das_script=$(cat); eval "$das_script")"_s, u"node.sh"_s} +
+                    command.arguments);
+    shell.write(command.script);
+    shell.closeWriteChannel();
+    waitForExitOrCancel(shell, isCancelled);
+    if (shell.error() == QProcess::FailedToStart || shell.exitStatus() != QProcess::NormalExit)
+        return {.failure = NodeFailure{shell.errorString()}};
+    return nodeOutputOf(shell.exitCode(), shell.readAllStandardOutput(),
+                        QString::fromUtf8(shell.readAllStandardError()));
+}
+
+} // namespace
+
+SshAccess sshAccessOf(const ClusterPlan &plan)
+{
+    return {.user = plan.ssh.user,
+            .port = plan.ssh.port,
+            .keyFile = plan.ssh.keyFile,
+            .jumpHost = plan.ssh.jumpHost,
+            .owner = plan.ssh.owner};
+}
+
+NodeOutput nodeOutputOf(int exitCode, const QByteArray &output, const QString &otherErrors)
+{
+    NodeOutput result{.exitCode = exitCode, .output = output};
+    if (exitCode == 0)
+        return result;
+    const QList<PorcelainLine> lines = parsePorcelain(output);
+    const QStringList failedChecks = porcelainValues(lines, "failed"_L1);
+    QString cause = failedChecks.isEmpty() ? porcelainValues(lines, "error"_L1).join(u". "_s)
+                                           : failedChecks.first();
+    if (failedChecks.size() > 1)
+        cause = Text::tr("%1 (and %2 more)").arg(cause).arg(failedChecks.size() - 1);
+    if (cause.isEmpty())
+        cause = otherErrors.trimmed().section(u'\n', -1);
+    if (cause.isEmpty())
+        cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exitCode);
+    result.failure = {oneLine(cause.left(kMaxCauseLength))};
+    return result;
+}
+
+ClusterInspector::ClusterInspector(const ClusterWork &work, const HostSettings &settings,
+                                   SshSession &ssh, CancelCheck isCancelled)
+    : m_work(work),
+      m_settings(settings),
+      m_ssh(ssh),
+      m_isCancelled(std::move(isCancelled)),
+      m_scripts(*work.profile, work.plan)
+{
+    const QStringList inventoryNames = ansibleHosts(work.plan);
+    for (qsizetype i = 0; i < inventoryNames.size(); ++i) {
+        m_nodes.insert(work.plan.nodes[i].id, work.plan.nodes[i]);
+        m_inventoryNames.insert(work.plan.nodes[i].id, inventoryNames[i]);
+    }
+    for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
+        m_emptyChanges.insert(changes.nodeId, changes);
+}
+
+void ClusterInspector::addFormerNode(const KnownNode &node)
+{
+    NodePlan &added = m_nodes[node.displayName()];
+    added.id = node.id;
+    added.ip = node.address;
+    added.home = node.home;
+    m_inventoryNames.insert(node.displayName(), node.id);
+}
+
+QList<NodeState> ClusterInspector::inspect(const QStringList &nodes)
+{
+    QList<NodeCommandLine> commands;
+    for (const QString &name : nodes)
+        commands.append({name, {u"status"_s, u"--members"_s}});
+    const QList<NodeOutput> results = run(commands);
+    QList<NodeState> states;
+    for (qsizetype i = 0; i < nodes.size(); ++i)
+        states.append(stateOf(nodes[i], results[i]));
+    return states;
+}
+
+NodeState ClusterInspector::waitUntilJoined(const QString &witness, const QStringList &nodes)
+{
+    QStringList endpoints;
+    for (const QString &name : nodes)
+        endpoints.append(node(name).endpoint());
+    return stateOf(witness,
+                   run({{witness, {u"status"_s, u"--wait-for"_s, endpoints.join(u' ')}}}).first());
+}
+
+QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
+                                                  bool withSecrets)
+{
+    const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
+    QList<RemoteCommand> commands;
+    for (const QString &name : nodes) {
+        QStringList arguments{node(name).home};
+        if (withSecrets)
+            arguments.prepend(u"--with-secrets"_s);
+        commands.append(remoteCommand(name, text, arguments));
+    }
+    return runScripts(commands);
+}
+
+QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
+{
+    QList<RemoteCommand> remoteCommands;
+    for (const auto &[name, arguments] : commands)
+        remoteCommands.append(remoteCommand(name, script(name),
+                                            arguments + commonArguments(name) << u"--porcelain"_s));
+    return runScripts(remoteCommands);
+}
+
+QStringList ClusterInspector::commonArguments(const QString &name) const
+{
+    static const QRegularExpression hostTemplate(u"{{ *inventory_hostname *}}"_s);
+    QStringList arguments{u"--for-deployment"_s, u"--timeout"_s,
+                          QString::number(m_settings.timeoutSeconds)};
+    const auto addIfSet = [&arguments](const QString &option, const QString &value) {
+        if (!value.isEmpty())
+            arguments += {option, value};
+    };
+    addIfSet(u"--owner"_s, m_ssh.access().owner);
+    addIfSet(u"--java-home"_s, m_settings.javaHome);
+    addIfSet(u"--java-versions"_s, m_settings.javaVersions.join(u' '));
+    // A former node can share its host with a node of the plan, which still needs the names.
+    if (m_work.plan.node(name) != nullptr)
+        addIfSet(u"--hosts-file"_s,
+                 QString(m_settings.hostsFile).replace(hostTemplate, m_inventoryNames[name]));
+    if (m_settings.installsService)
+        arguments.append(u"--service"_s);
+    return arguments << node(name).home;
+}
+
+QByteArray ClusterInspector::script(const QString &name, const NodeChanges &changes)
+{
+    return m_scripts.scriptFor(node(name), changes, m_sums);
+}
+
+QByteArray ClusterInspector::script(const QString &name)
+{
+    QByteArray &cached = m_scriptCache[name];
+    if (cached.isEmpty())
+        cached = script(name, m_emptyChanges.value(name));
+    return cached;
+}
+
+RemoteCommand ClusterInspector::remoteCommand(const QString &name, const QByteArray &text,
+                                              const QStringList &arguments) const
+{
+    return {.host = node(name).ip,
+            .script = text,
+            .arguments = arguments,
+            .privilege = m_ssh.access().owner.isEmpty() ? RemoteCommand::Privilege::SshUser
+                                                        : RemoteCommand::Privilege::Root,
+            .timeout = std::chrono::seconds(m_settings.timeoutSeconds) * kTimeoutsPerCommand +
+                       kConnectionAllowance};
+}
+
+QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &commands)
+{
+    QList<NodeOutput> outputs;
+    if (m_settings.areOnThisComputer) {
+        for (const RemoteCommand &command : commands)
+            outputs.append(runOnThisComputer(command, m_isCancelled));
+        return outputs;
+    }
+    for (const RemoteResult &result : m_ssh.run(commands, m_isCancelled)) {
+        if (result)
+            outputs.append(nodeOutputOf(result->exitCode, result->output, result->errors));
+        else
+            outputs.append(
+                {.failure = NodeFailure{result.error().cause, result.error().remedy, true}});
+    }
+    return outputs;
+}
+
+NodeState ClusterInspector::stateOf(const QString &name, const NodeOutput &result) const
+{
+    if (result.failure)
+        return {
+            .node = name, .observedAt = QDateTime::currentDateTimeUtc(), .failure = result.failure};
+    const NodePlan planned = node(name);
+    return readNodeState(name, result.output,
+                         {m_work.plan.cluster.domain, planned.ip, planned.home});
+}
+
+} // namespace das

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "cluster/clusterstate.h"
+#include "cluster/hostsettings.h"
+#include "export/nodescript.h"
+#include "remote/sshsession.h"
+#include "work/clusterwork.h"
+
+namespace das {
+
+/// Returns the plan's `ssh` key as access settings.
+SshAccess sshAccessOf(const ClusterPlan &plan);
+
+/// The result of one command of node.sh.
+struct NodeOutput {
+    /// Set if node.sh could not be run or has exited with an error.
+    std::optional<NodeFailure> failure = {};
+    int exitCode = -1; ///< -1 if node.sh has not run to its end.
+    QByteArray output = {};
+};
+
+/// Interprets the exit code and output of node.sh. `otherErrors` is used as the cause of a failure
+/// if the output has none.
+NodeOutput nodeOutputOf(int exitCode, const QByteArray &output, const QString &otherErrors = {});
+
+/// A command of node.sh for one node.
+struct NodeCommandLine {
+    QString node;
+    QStringList arguments; ///< The command and its own options.
+};
+
+/// Runs the commands of node.sh that change nothing, over SSH or on this computer, and without
+/// Ansible. The object refers to its constructor's arguments, which must outlive it.
+class ClusterInspector {
+public:
+    ClusterInspector(const ClusterWork &work, const HostSettings &settings, SshSession &ssh,
+                     CancelCheck isCancelled);
+
+    /// Makes a node that the plan no longer has available under its KnownNode::displayName().
+    void addFormerNode(const KnownNode &node);
+    /// Returns the node with that ID or display name, which must exist.
+    NodePlan node(const QString &name) const { return m_nodes.value(name); }
+
+    /// Returns the current state of each of `nodes`.
+    QList<NodeState> inspect(const QStringList &nodes);
+    /// Inspects `witness` when all of `nodes` have joined it, or when the timeout has passed.
+    NodeState waitUntilJoined(const QString &witness, const QStringList &nodes);
+    /// Returns a snapshot of each node. It includes digests of the passwords if `salt` is set.
+    QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
+                                    bool withSecrets = false);
+    /// Runs the commands in parallel. The options of commonArguments() are added.
+    QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
+
+    /// Returns the options that every command for `name` needs, and the installation folder.
+    QStringList commonArguments(const QString &name) const;
+    /// Returns a node.sh for `name` that installs `changes`.
+    QByteArray script(const QString &name, const NodeChanges &changes);
+    /// Returns a node.sh for `name` that installs nothing.
+    QByteArray script(const QString &name);
+
+private:
+    RemoteCommand remoteCommand(const QString &name, const QByteArray &text,
+                                const QStringList &arguments) const;
+    QList<NodeOutput> runScripts(const QList<RemoteCommand> &commands);
+    NodeState stateOf(const QString &name, const NodeOutput &result) const;
+
+    const ClusterWork &m_work;
+    const HostSettings &m_settings;
+    SshSession &m_ssh;
+    CancelCheck m_isCancelled;
+    NodeScripts m_scripts;
+    FileSums m_sums;
+    QHash<QString, NodePlan> m_nodes;
+    QHash<QString, QString> m_inventoryNames;
+    QHash<QString, NodeChanges> m_emptyChanges;
+    QHash<QString, QByteArray> m_scriptCache;
+};
+
+} // namespace das

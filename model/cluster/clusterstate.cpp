@@ -1,0 +1,140 @@
+#include "cluster/clusterstate.h"
+
+#include "support/text.h"
+#include "validate/validate.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns true if the folder of `known` was renamed, and now belongs to a node of the plan.
+bool isRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterState &state)
+{
+    return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
+        const NodeState *nodeState = state.find(node.id);
+        return node.ip == known.address && nodeState != nullptr &&
+               std::ranges::any_of(nodeState->history.identities, [&](const NodeIdentity &place) {
+                   return known.isAt(place.address, place.home);
+               });
+    });
+}
+
+bool isValidInPlan(const KnownNode &known)
+{
+    ClusterPlan plan;
+    plan.nodes.resize(2); // A single node would be allowed to have this computer's address.
+    NodePlan &node = plan.nodes.first();
+    node.id = known.id;
+    node.ip = known.address;
+    node.home = known.home;
+    const QStringList keys{u"nodes/0/id"_s, u"nodes/0/ip"_s, u"nodes/0/home"_s};
+    return known.home.startsWith(u'/') &&
+           std::ranges::none_of(validate(plan, nullptr), [&keys](const Issue &issue) {
+               return issue.severity == Severity::Error && keys.contains(issue.where);
+           });
+}
+
+void readFileHashes(const QList<PorcelainLine> &lines, NodeState &state)
+{
+    constexpr qsizetype kHashLength = 64;
+    constexpr qsizetype kPathOffset = kHashLength + 2;
+    for (const QString &line : porcelainValues(lines, "file"_L1))
+        state.fileHashes.insert(line.mid(kPathOffset), line.left(kHashLength));
+    for (const QString &path : porcelainValues(lines, "missing_file"_L1))
+        state.fileHashes.insert(path, {});
+}
+
+} // namespace
+
+const NodeState *ClusterState::find(const QString &node) const
+{
+    const auto found = std::ranges::find(nodes, node, &NodeState::node);
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+void ClusterState::update(const NodeState &state)
+{
+    const auto found = std::ranges::find(nodes, state.node, &NodeState::node);
+    if (found == nodes.end())
+        nodes.append(state);
+    else
+        *found = state;
+}
+
+NodeState readNodeState(const QString &node, const QByteArray &output, const NodeIdentity &identity)
+{
+    const QList<PorcelainLine> lines = parsePorcelain(output);
+    const auto value = [&lines](QLatin1StringView key) {
+        return porcelainValues(lines, key).value(0);
+    };
+    NodeState state{.node = node, .observedAt = QDateTime::currentDateTimeUtc()};
+    if (value("installed"_L1).isEmpty()) { // The script prints this key last.
+        state.failure = {Text::tr("The status of the node is incomplete"), Text::tr("Try again")};
+        return state;
+    }
+    state.isInstalled = value("installed"_L1) == "yes"_L1;
+    state.server = value("server"_L1);
+    state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
+    if (const QString lock = value("lock"_L1); !lock.isEmpty())
+        state.lock = {lock.section(u' ', 0, 0), lock.section(u' ', 1)};
+    if (state.isInstalled)
+        state.newestBackup = value("newest_backup"_L1);
+    state.history = readNodeHistory(lines, identity);
+    readFileHashes(lines, state);
+    state.jarNames = porcelainValues(lines, "jar"_L1);
+    state.indexId = value("index_id"_L1);
+    if (state.isRunning())
+        state.members = porcelainValues(lines, "member"_L1);
+    state.logHasStart = value("log_has_start"_L1) == "yes"_L1;
+    return state;
+}
+
+QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
+                                 const ClusterState &state)
+{
+    QHash<QString, QString> runningNodeByEndpoint;
+    for (const NodeState &nodeState : state.nodes) {
+        if (const NodePlan *node = plan.node(nodeState.node);
+            node != nullptr && nodeState.isRunning())
+            runningNodeByEndpoint.insert(node->endpoint(), node->id);
+    }
+    QHash<QString, QStringList> neighbours;
+    for (const NodeState &nodeState : state.nodes) {
+        for (const QString &endpoint : nodeState.members) {
+            if (const QString other = runningNodeByEndpoint.value(endpoint); !other.isEmpty()) {
+                neighbours[nodeState.node].append(other);
+                neighbours[other].append(nodeState.node);
+            }
+        }
+    }
+    QSet<QString> members;
+    for (QStringList unvisited{memberId}; !unvisited.isEmpty();) {
+        const QString node = unvisited.takeLast();
+        members.insert(node);
+        unvisited += neighbours.take(node);
+    }
+    return members;
+}
+
+QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state)
+{
+    QSet<QString> seenPlaces;
+    for (const NodePlan &node : plan.nodes)
+        seenPlaces.insert(node.ip + u'\t' + node.home);
+    QList<KnownNode> missing;
+    for (const NodeState &nodeState : state.nodes) {
+        for (const KnownNode &known : nodeState.history.nodes) {
+            const QString place = known.address + u'\t' + known.home;
+            if (seenPlaces.contains(place))
+                continue;
+            seenPlaces.insert(place);
+            if (isValidInPlan(known) && !isRenamed(known, plan, state))
+                missing.append(known);
+        }
+    }
+    return missing;
+}
+
+} // namespace das

@@ -1,0 +1,81 @@
+#pragma once
+
+/// \file
+/// The observed state of a cluster. ClusterInspector asks the nodes for it, and everything that a
+/// deployment decides is derived from it by functions that contact no host.
+
+#include "cluster/nodehistory.h"
+#include "pack/snapshot.h"
+#include "plan/clusterplan.h"
+
+#include <QDateTime>
+#include <QSet>
+
+#include <optional>
+
+namespace das {
+
+/// The deployment lock of a node, which a run holds from its first change to its end.
+struct DeploymentLock {
+    QString runId;
+    QString holder; ///< Who started the run and when, for display.
+};
+
+/// Explains why an operation on a node has failed.
+struct NodeFailure {
+    QString cause;
+    QString remedy = {};        ///< May be empty.
+    bool isUnreachable = false; ///< True if ssh or sudo has failed, rather than node.sh.
+};
+
+/// What was observed on one node.
+struct NodeState {
+    QString node; ///< The node's ID, or KnownNode::displayName() if the plan no longer has it.
+    QDateTime observedAt = {};
+    /// Set if the node could not be inspected. All following members are then unknown.
+    std::optional<NodeFailure> failure = {};
+    bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
+    QString server = {};      ///< Identifies the running server process. Empty if none runs.
+    /// True if the hosts file, the symbolic links and the service are as the plan needs them.
+    bool isHostPrepared = false;
+    std::optional<DeploymentLock> lock = {};
+    QString newestBackup = u"-"_s; ///< The name of the last backup, even if it was restored.
+    NodeHistory history = {};
+    /// The SHA-256 hashes of the files that a plan can change, by path. A missing file has an empty
+    /// hash.
+    QHash<QString, QString> fileHashes = {};
+    QStringList jarNames = {}; ///< The jars in the folders for drivers and OSGi bundles.
+    QString indexId = {};      ///< The index node ID. Empty if the server has never run.
+    /// The "address:port" of the members that joined the running server and have not left. A server
+    /// logs only members that join after it (facts: logs, members).
+    QStringList members = {};
+    bool logHasStart = false; ///< False if the log no longer reaches back to the server's start.
+    /// The node's configuration, if it was requested. Passwords appear only if the user gave them.
+    std::optional<Snapshot> snapshot = {};
+
+    bool isRunning() const { return !server.isEmpty(); }
+};
+
+struct ClusterState {
+    QList<NodeState> nodes;
+
+    /// Returns the state of `node`, or nullptr if it was not inspected.
+    const NodeState *find(const QString &node) const;
+    /// Adds `state`, or replaces the earlier state of that node.
+    void update(const NodeState &state);
+};
+
+/// Reads the output of `node.sh status --porcelain`. Incomplete output gives a failure.
+NodeState readNodeState(const QString &node, const QByteArray &output,
+                        const NodeIdentity &identity);
+
+/// Returns the IDs of the running nodes that the logs show in one cluster with the node `memberId`,
+/// including that node itself.
+QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
+                                 const ClusterState &state);
+
+/// Returns the nodes that a history lists and that the plan no longer has at the same place. The
+/// owner of a folder can edit its history, so nodes that would not be valid in a plan are left out.
+QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state);
+
+} // namespace das

@@ -1,0 +1,238 @@
+#include "cluster/nodehistory.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+#include <ranges>
+
+namespace das {
+
+namespace {
+
+using Record = QList<PorcelainLine>;
+
+PorcelainLine splitKeyValue(const QString &line)
+{
+    return {line.section(u'=', 0, 0), line.section(u'=', 1)};
+}
+
+QString valueOf(const Record &record, QLatin1StringView key)
+{
+    return porcelainValues(record, key).value(0);
+}
+
+NodeIdentity identityOf(const Record &record)
+{
+    const QStringList fields = valueOf(record, "own"_L1).split(u'\t');
+    return {fields.value(0), fields.value(1), fields.value(2)};
+}
+
+KnownNode knownNodeOf(const QString &text)
+{
+    const QStringList fields = text.split(u'\t');
+    return {fields.value(0), fields.value(1), fields.value(2)};
+}
+
+/// Returns the entries of the history file that this node has written, oldest first. They are
+/// followed backwards, so that a node is recognized after several changes of its identity.
+QList<Record> ownEntries(const QList<Record> &entries, NodeIdentity identity)
+{
+    QList<Record> own;
+    for (qsizetype i = entries.size() - 1; i >= 0; --i) {
+        if (!identityOf(entries[i]).isSameNodeAs(identity))
+            break;
+        identity = identityOf(entries[i]);
+        own.prepend(entries[i]);
+    }
+    return own;
+}
+
+void addEntry(const Record &entry, NodeHistory &history)
+{
+    if (!history.identities.contains(identityOf(entry)))
+        history.identities.append(identityOf(entry));
+    const QString finished = valueOf(entry, "finished"_L1);
+    history.lastFinished = std::max(history.lastFinished, finished);
+    for (const auto &[key, value] : entry) {
+        const KnownNode node = knownNodeOf(value);
+        if (key == "node"_L1 && !history.nodes.contains(node)) {
+            history.nodes.append(node);
+        } else if (key == "removed"_L1) {
+            history.nodes.removeAll(node);
+            history.removedNodes[finished].append(node);
+        } else if (key == "index"_L1) {
+            history.indexIds.insert(value.section(u'\t', 0, 0), value.section(u'\t', 1));
+        }
+    }
+}
+
+QString legacyNodeRecord(const QJsonValue &node)
+{
+    return KnownNode{node["id"_L1].toString(), node["address"_L1].toString(),
+                     node["home"_L1].toString()}
+        .toRecord();
+}
+
+QString legacyIdentity(const QJsonObject &legacy)
+{
+    const QJsonValue own = legacy["own"_L1];
+    return own["domain"_L1].toString() + u'\t' + own["address"_L1].toString() + u'\t' +
+           own["home"_L1].toString();
+}
+
+/// Converts the cluster.json of version 1.0 to an entry of the history file.
+Record legacyEntry(const QJsonObject &legacy)
+{
+    Record entry{{u"own"_s, legacyIdentity(legacy)}};
+    for (const QJsonValue node : legacy["left"_L1].toArray())
+        entry.append({u"removed"_s, legacyNodeRecord(node)});
+    for (const QJsonValue node : legacy["nodes"_L1].toArray())
+        entry.append({u"node"_s, legacyNodeRecord(node)});
+    const QJsonObject ids = legacy["ids"_L1].toObject();
+    for (auto id = ids.begin(); id != ids.end(); ++id)
+        entry.append({u"index"_s, id.key() + u'\t' + id.value().toString()});
+    if (!legacy["open"_L1].toBool())
+        entry.append({u"finished"_s, legacy["rollout"_L1].toString()});
+    return entry;
+}
+
+/// Returns the deployment record for a backup of version 1.0. Its cluster.json lists the
+/// deployments, each with the last backup and the start command from before it.
+Record legacyBackupRecord(const QJsonObject &legacy, const QString &backupName)
+{
+    QJsonArray deployments = legacy["earlier"_L1].toArray();
+    deployments.append(legacy);
+    QString startCommand = legacy["start"_L1].toString();
+    for (qsizetype i = deployments.size() - 1; i >= 0; --i) {
+        const QJsonValue deployment = deployments.at(i);
+        const QJsonValue before = deployment["was"_L1];
+        if (deployment["before"_L1].isString() && backupName > deployment["before"_L1].toString())
+            return {{u"own"_s, legacyIdentity(legacy)},
+                    {u"id"_s, deployment["rollout"_L1].toString()},
+                    {u"start"_s, startCommand},
+                    {u"server"_s, before["ran"_L1].toBool() ? u"unknown"_s : QString()}};
+        startCommand = before["start"_L1].toString();
+    }
+    return {};
+}
+
+/// A backup as the node reports it. `hasRecord` is true even if the record file is empty.
+struct ReportedBackup {
+    AppliedBackup backup;
+    bool hasRecord = false;
+    Record record = {};
+};
+
+SavedFile savedFileOf(const QString &line)
+{
+    const auto hash = [&line](int field) { return line.section(u' ', field, field).remove(u'-'); };
+    return {hash(0), hash(1), line.section(u' ', 2)};
+}
+
+QList<ReportedBackup> reportedBackups(const QList<PorcelainLine> &lines)
+{
+    QList<ReportedBackup> backups;
+    for (const auto &[key, value] : lines) {
+        if (key == "backup"_L1) {
+            backups.append({.backup = {.name = value}});
+        } else if (backups.isEmpty()) {
+            continue;
+        } else if (key == "backup_file"_L1 && !value.isEmpty()) {
+            backups.last().backup.files.append(savedFileOf(value));
+        } else if (key == "backup_record"_L1) {
+            backups.last().hasRecord = true;
+            backups.last().record.append(splitKeyValue(value));
+        } else if (key == "backup_is_interrupted"_L1) {
+            backups.last().backup.isInterrupted = true;
+        }
+    }
+    return backups;
+}
+
+void addBackup(const ReportedBackup &reported, const Record &record, const NodeIdentity &identity,
+               NodeHistory &history)
+{
+    AppliedBackup backup = reported.backup;
+    backup.deployment = valueOf(record, "id"_L1);
+    backup.startCommand = valueOf(record, "start"_L1);
+    backup.previousServer = valueOf(record, "server"_L1);
+    backup.needsRestart = valueOf(record, "restart"_L1) != "no"_L1;
+    const bool hasWriter = !valueOf(record, "own"_L1).isEmpty();
+    backup.isForeign = hasWriter && !identityOf(record).isSameNodeAs(identity) &&
+                       !history.identities.contains(identityOf(record));
+    history.isDamaged = history.isDamaged || (reported.hasRecord && !hasWriter);
+    history.backups.append(backup);
+}
+
+} // namespace
+
+QString KnownNode::displayName() const
+{
+    return u"%1 (%2)"_s.arg(id, address);
+}
+
+QString KnownNode::toRecord() const
+{
+    return id + u'\t' + address + u'\t' + home;
+}
+
+QString NodeHistory::lastBackupName() const
+{
+    return backups.isEmpty() ? u"-"_s : backups.last().name;
+}
+
+QList<PorcelainLine> parsePorcelain(const QByteArray &output)
+{
+    QList<PorcelainLine> lines;
+    for (QString line : QString::fromUtf8(output).split(u'\n')) {
+        if (line.endsWith(u'\r')) // The command ran in a terminal, because sudo required one.
+            line.chop(1);
+        if (line.contains(u'='))
+            lines.append(splitKeyValue(line));
+    }
+    return lines;
+}
+
+QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView key)
+{
+    QStringList values;
+    for (const PorcelainLine &line : lines) {
+        if (line.key == key)
+            values.append(line.value);
+    }
+    return values;
+}
+
+NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity)
+{
+    const QStringList legacyLines = porcelainValues(lines, "legacy_history"_L1);
+    const QJsonObject legacy = QJsonDocument::fromJson(legacyLines.join(u'\n').toUtf8()).object();
+    QList<Record> entries;
+    if (legacy.contains("own"_L1))
+        entries.append(legacyEntry(legacy));
+    for (const QString &text : porcelainValues(lines, "history"_L1)) {
+        const PorcelainLine line = splitKeyValue(text);
+        if (line.key == "own"_L1)
+            entries.append(Record{line});
+        else if (!entries.isEmpty())
+            entries.last().append(line);
+    }
+    NodeHistory history;
+    for (const Record &entry : ownEntries(entries, identity))
+        addEntry(entry, history);
+    for (const ReportedBackup &reported : reportedBackups(lines)) {
+        addBackup(reported,
+                  reported.hasRecord ? reported.record
+                                     : legacyBackupRecord(legacy, reported.backup.name),
+                  identity, history);
+        if (!reported.hasRecord && !legacyLines.isEmpty() && legacy.isEmpty())
+            history.isDamaged = true;
+    }
+    history.lastBackupChangesPassword =
+        !porcelainValues(lines, "backup_changes_password"_L1).isEmpty();
+    return history;
+}
+
+} // namespace das

@@ -1,0 +1,95 @@
+#pragma once
+
+#include "apply/backupset.h"
+
+#include <QHash>
+#include <QStringList>
+
+namespace das {
+
+/// A node as the history names it. The plan may no longer contain it.
+struct KnownNode {
+    QString id;
+    QString address;
+    QString home;
+
+    /// Returns a name such as "receiver2 (192.0.2.206)". The plan may have another node of that ID.
+    QString displayName() const;
+    /// Returns the node's fields, separated by tabs, as the history stores them.
+    QString toRecord() const;
+    bool isAt(const QString &otherAddress, const QString &otherHome) const
+    {
+        return address == otherAddress && home == otherHome;
+    }
+    bool operator==(const KnownNode &) const = default;
+};
+
+/// Identifies the node that wrote a record. A folder that was copied for another cluster still
+/// contains the records of the original.
+struct NodeIdentity {
+    QString domain;
+    QString address;
+    QString home;
+
+    /// A cluster can change its domain or its addresses and folders, but not both at once.
+    bool isSameNodeAs(const NodeIdentity &other) const
+    {
+        return domain == other.domain || (address == other.address && home == other.home);
+    }
+    bool operator==(const NodeIdentity &) const = default;
+};
+
+/// A backup on a node that has not been restored, with its deployment record.
+struct AppliedBackup {
+    QString name; ///< The folder name, such as "20261122T101500Z-101".
+    QList<SavedFile> files = {};
+    /// The ID of the deployment, which sorts by time. Empty if the backup was made by hand.
+    QString deployment = {};
+    QString startCommand = {}; ///< Starts the server with these files. Empty if it is unknown.
+    /// The NodeState::server that was running with the previous files. Empty if none was.
+    QString previousServer = {};
+    bool needsRestart = true; ///< True if that server must restart to use these files.
+    bool isInterrupted = false;
+    bool isForeign = false; ///< True if the folder was copied from another cluster afterwards.
+
+    bool operator==(const AppliedBackup &) const = default;
+};
+
+/// What earlier deployments have recorded on one node. resources/node/history.sh has the format.
+struct NodeHistory {
+    QList<AppliedBackup> backups = {}; ///< Oldest first.
+    QList<KnownNode> nodes = {};       ///< The nodes that may be part of the cluster.
+    /// The nodes that each deployment has removed, by deployment ID.
+    QHash<QString, QList<KnownNode>> removedNodes = {};
+    /// Index node ID by node name. A replacement node must reuse the ID to take over its shards.
+    QHash<QString, QString> indexIds = {};
+    QString lastFinished = {}; ///< The ID of the last deployment that finished on all nodes.
+    /// The places of this installation folder, which differ if it was renamed. Empty if no
+    /// deployment of this cluster has recorded anything here.
+    QList<NodeIdentity> identities = {};
+    /// True if the last backup changes a database password, but neither its user nor its URL.
+    bool lastBackupChangesPassword = false;
+    bool isDamaged = false; ///< True if a record exists but cannot be read.
+
+    /// Returns the name of the last applied backup, or "-" if there is none.
+    QString lastBackupName() const;
+    bool operator==(const NodeHistory &) const = default;
+};
+
+/// One key=value line of `node.sh --porcelain`.
+struct PorcelainLine {
+    QString key;
+    QString value;
+};
+
+/// Splits the output of `node.sh --porcelain` into its lines. Other lines are ignored.
+QList<PorcelainLine> parsePorcelain(const QByteArray &output);
+
+/// Returns the values of all lines with `key`, in their order.
+QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView key);
+
+/// Reads the history from the output of `node.sh status`, including the cluster.json of version
+/// 1.0. Records of another node than `identity` are ignored.
+NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity);
+
+} // namespace das

@@ -1,0 +1,180 @@
+#include "deploy/ansiblerunner.h"
+
+#include "deploy/deployment.h"
+#include "export/ansible.h"
+#include "export/zipwriter.h"
+#include "support/fileio.h"
+#include "support/shellquote.h"
+#include "support/text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QStandardPaths>
+
+#include <yaml-cpp/yaml.h>
+
+#include <csignal>
+#include <unistd.h>
+
+namespace das {
+
+namespace {
+
+constexpr int kPollIntervalMs = 200;
+
+QString stepHostName(qsizetype index)
+{
+    return u"step%1"_s.arg(index);
+}
+
+/// Writes the bundle and the arguments of a step to files. They never pass through Ansible's
+/// variables, in which text from a node could be evaluated as a template.
+Result<QString> writeStepFiles(const AnsibleStep &step, const QString &prefix,
+                               const SshConnection &connection, Zip &lastZip)
+{
+    const QString bundle = prefix + u".zip"_s;
+    const QString stepFile = prefix + u".json"_s;
+    const QJsonObject values{{u"bundle"_s, bundle},
+                             {u"arguments"_s, QJsonArray::fromStringList(step.arguments)},
+                             {u"pack"_s, step.pack},
+                             {u"needs_terminal"_s, connection.sudoNeedsTerminal}};
+    return zipOf(step.bundle, lastZip)
+        .and_then([&](const Zip &zip) {
+            lastZip = zip;
+            return writeFile(bundle, zip.bytes, kPrivateFileMode);
+        })
+        .and_then(
+            [&] { return writeFile(stepFile, QJsonDocument(values).toJson(), kPrivateFileMode); })
+        .map([&stepFile] { return stepFile; });
+}
+
+void addLiteralVariable(YAML::Emitter &yaml, const char *name, const QString &value)
+{
+    yaml << YAML::Key << name << YAML::Value << YAML::LocalTag("unsafe") << YAML::DoubleQuoted
+         << value.toStdString();
+}
+
+void addInventoryHost(YAML::Emitter &yaml, const SshConnection &connection, const SshAccess &access,
+                      const QString &stepFile)
+{
+    QStringList sshArguments;
+    for (const QString &argument : connection.arguments)
+        sshArguments.append(shellQuoted(argument));
+    yaml << YAML::Value << YAML::BeginMap;
+    addLiteralVariable(yaml, "ansible_host", connection.destination);
+    // Without the space, Ansible would strip the first and the last quotation mark as a pair.
+    addLiteralVariable(yaml, "ansible_ssh_args", u' ' + sshArguments.join(u' '));
+    addLiteralVariable(yaml, "das_step_file", stepFile);
+    yaml << YAML::Key << "ansible_become" << YAML::Value << connection.usesSudo;
+    const QString &password = access.sudoPassword.isEmpty() ? access.password : access.sudoPassword;
+    if (connection.usesSudo && !password.isEmpty())
+        addLiteralVariable(yaml, "ansible_become_password", password);
+    yaml << YAML::EndMap;
+}
+
+Result<> writeWaveFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
+                        const QString &folder)
+{
+    YAML::Emitter yaml;
+    yaml << YAML::BeginMap << YAML::Key << "all" << YAML::Value << YAML::BeginMap << YAML::Key
+         << "hosts" << YAML::Value << YAML::BeginMap;
+    Zip lastZip;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        const SshConnection connection = ssh.connectionTo(steps[i].host);
+        const Result<QString> stepFile =
+            writeStepFiles(steps[i], folder + u'/' + stepHostName(i), connection, lastZip);
+        if (!stepFile)
+            return tl::unexpected(stepFile.error());
+        yaml << YAML::Key << stepHostName(i).toStdString();
+        addInventoryHost(yaml, connection, ssh.access(), *stepFile);
+    }
+    yaml << YAML::EndMap << YAML::EndMap << YAML::EndMap;
+    return writeFile(folder + u"/inventory.yml"_s, yaml.c_str(), kPrivateFileMode)
+        .and_then([&folder] { return writeAnsibleEngine(folder); });
+}
+
+void startAnsible(QProcess &process, const QString &program, const SshSession &ssh,
+                  const QString &folder)
+{
+    QProcessEnvironment environment = ssh.environment();
+    environment.insert(u"ANSIBLE_CONFIG"_s, folder + u"/ansible.cfg"_s);
+    environment.insert(u"ANSIBLE_STDOUT_CALLBACK"_s, u"das_progress"_s);
+    environment.insert(u"ANSIBLE_LOCAL_TEMP"_s, folder + u"/tmp"_s);
+    environment.insert(u"ANSIBLE_NOCOLOR"_s, u"1"_s);
+    environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s); // Ansible refuses other encodings.
+    process.setProcessEnvironment(environment);
+    process.setWorkingDirectory(folder);
+    // Ctrl-C must not end Ansible and ssh in the middle of a step.
+    process.setChildProcessModifier([] { ::setsid(); });
+    process.start(program, {u"--inventory=inventory.yml"_s, u"step.yml"_s}, QIODevice::ReadOnly);
+}
+
+NodeOutput outputOfEvent(const QJsonObject &event, const SshAccess &access)
+{
+    if (event.contains("rc"_L1))
+        return nodeOutputOf(event["rc"_L1].toInt(), event["output"_L1].toString().toUtf8());
+    const SshRefusal refusal = explainSshError(event["error"_L1].toString(), access.user);
+    return {.failure = NodeFailure{refusal.cause, refusal.remedy, true}};
+}
+
+QString ansibleErrorOf(QProcess &process)
+{
+    const QString errors = QString::fromUtf8(process.readAllStandardError()).trimmed();
+    const qsizetype start = errors.indexOf("ERROR"_L1);
+    const QString reason =
+        start < 0 ? errors.section(u'\n', -1) : errors.mid(start).section(u'\n', 0, 0);
+    return reason.isEmpty() ? Text::tr("Ansible ended without a message") : reason;
+}
+
+} // namespace
+
+Result<QString> findAnsible()
+{
+    const QString program = QStandardPaths::findExecutable(u"ansible-playbook"_s);
+    if (program.isEmpty())
+        return fail(Text::tr("Ansible is not installed on this computer; run `sudo apt install "
+                             "ansible-core`, or `pipx install ansible-core`"));
+    return program;
+}
+
+Result<QList<NodeOutput>> runWithAnsible(const QList<AnsibleStep> &steps, const SshSession &ssh,
+                                         const CancelCheck &mustAbort)
+{
+    const QTemporaryDir folder(ssh.folder().filePath(u"wave-XXXXXX"_s));
+    if (!folder.isValid())
+        return fail(folder.errorString(), ssh.folder().path());
+    const Result<QString> program = writeWaveFiles(steps, ssh, folder.path()).and_then(findAnsible);
+    if (!program)
+        return tl::unexpected(program.error());
+    QProcess process;
+    startAnsible(process, *program, ssh, folder.path());
+    if (!process.waitForStarted())
+        return fail(process.errorString(), *program);
+    bool isAborted = false;
+    while (!process.waitForFinished(kPollIntervalMs) && process.state() != QProcess::NotRunning) {
+        isAborted = mustAbort();
+        if (isAborted)
+            ::kill(-static_cast<pid_t>(process.processId()), SIGKILL);
+    }
+    QHash<QString, QJsonObject> events;
+    for (const QByteArray &line : process.readAllStandardOutput().split('\n')) {
+        const QJsonObject event = QJsonDocument::fromJson(line).object();
+        events.insert(event["host"_L1].toString(), event);
+    }
+    QList<NodeOutput> outputs;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        if (events.contains(stepHostName(i)))
+            outputs.append(outputOfEvent(events[stepHostName(i)], ssh.access()));
+        else if (isAborted)
+            outputs.append({.failure = NodeFailure{
+                                Text::tr("Its step was not awaited, and may still be running"),
+                                Text::tr("Run the same command again to continue"), true}});
+        else
+            return fail(ansibleErrorOf(process), *program);
+    }
+    return outputs;
+}
+
+} // namespace das

@@ -1,0 +1,432 @@
+#include "deploy/deployment.h"
+
+#include "deploy/deploymentrecords.h"
+#include "deploy/deploymentrun.h"
+#include "pack/missingdrivers.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QFileInfo>
+#include <QUuid>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+namespace das {
+
+namespace {
+
+using Outcome = DeploymentResult::Outcome;
+
+constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
+
+Result<> inspectNodes(DeploymentRun &run)
+{
+    run.showActivity(run.nodeIds(), Text::tr("is being checked"));
+    run.inspect(run.nodeIds());
+    if (!run.canContinue())
+        return {};
+    if (!run.isUndo() && !run.isCheck()) {
+        run.formerNodes = nodesMissingFromPlan(run.work.plan, run.state);
+        QStringList names;
+        for (const KnownNode &node : std::as_const(run.formerNodes)) {
+            run.inspector.addFormerNode(node);
+            names.append(node.displayName());
+        }
+        for (const NodeState &state : run.inspector.inspect(names))
+            run.state.update(state);
+    }
+    for (const NodeState &state : std::as_const(run.state.nodes)) {
+        if (run.isUndo() && state.history.isDamaged)
+            run.fail(state.node,
+                     {Text::tr("Its deployment history in das-setup-backup is damaged, so it is "
+                               "unknown what to undo"),
+                      Text::tr("Run \"node.sh undo\" on each node, or deploy the previous plan")});
+    }
+    return {};
+}
+
+/// Stores a snapshot of each of `nodes` in the state of the run.
+Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
+{
+    const QByteArray salt = QUuid::createUuid().toByteArray(QUuid::Id128);
+    const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, salt, withSecrets);
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
+            run.fail(nodes[i], *failure);
+            continue;
+        }
+        const Result<QList<Snapshot>> snapshots = readSnapshots(outputs[i].output, nodes[i]);
+        if (!snapshots || snapshots->isEmpty())
+            return fail(Text::tr("not all nodes returned a snapshot"), nodes[i]);
+        NodeState state = *run.state.find(nodes[i]);
+        state.snapshot = withKnownSecrets(snapshots->first(), salt, run.work.secrets);
+        run.state.update(state);
+    }
+    return {};
+}
+
+/// Returns the nodes whose passwords and keystores a new node copies. Fails if one is skipped.
+Result<QStringList> templatesOfNewNodes(const DeploymentRun &run, const ClusterPlan &sources)
+{
+    QStringList templates;
+    for (const NodePlan &node : sources.nodes) {
+        if (!node.snapshot.isEmpty() || node.templateNodeId.isEmpty() ||
+            run.options.skippedNodes.contains(node.id))
+            continue;
+        if (run.options.skippedNodes.contains(node.templateNodeId))
+            return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
+                            .arg(node.templateNodeId));
+        if (!run.work.isPreview && !templates.contains(node.templateNodeId))
+            templates.append(node.templateNodeId);
+    }
+    return templates;
+}
+
+Result<ClusterWork> findCurrentSources(DeploymentRun &run)
+{
+    const auto currentSources = [&run] {
+        return run.canContinue() ? withCurrentSources(run.work, run.state, run.ssh.folder().path())
+                                 : run.work;
+    };
+    return nodesNeedingSnapshots(run.work, run.state)
+        .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
+        .and_then(currentSources)
+        .and_then([&](const ClusterWork &sources) {
+            return templatesOfNewNodes(run, sources.plan).and_then([&](const QStringList &nodes) {
+                return nodes.isEmpty() || !run.canContinue()
+                           ? Result<ClusterWork>(sources)
+                           : takeSnapshots(run, nodes, true).and_then(currentSources);
+            });
+        });
+}
+
+Result<> scheduleChanges(DeploymentRun &run)
+{
+    if (run.isCheck())
+        return {};
+    const bool testsPasswords = bool(run.options.prepareDatabases);
+    if (run.isUndo()) {
+        run.schedule = scheduleUndo(run.work.plan, run.state, testsPasswords);
+        return {};
+    }
+    const Result<ClusterWork> sources = findCurrentSources(run);
+    if (!sources || !run.canContinue())
+        return sources.map([](const ClusterWork &) {});
+    return pendingChanges(*sources, run.state)
+        .and_then([&](const QList<PendingChanges> &allPending) {
+            for (const PendingChanges &pending : allPending)
+                run.pending.insert(pending.bundle.nodeId, pending);
+            return schedule(run.work.plan, run.state,
+                            {allPending, run.formerNodes, testsPasswords});
+        })
+        .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
+}
+
+/// Refuses a node that cannot start, because it would lack its product pack or its JDBC driver.
+void checkPrerequisites(DeploymentRun &run, const NodePlan &node, const QStringList &jarsOfPack)
+{
+    const NodeState &state = *run.state.find(node.id);
+    if (!state.isInstalled && !QFileInfo(run.work.source).isFile())
+        return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
+                                  Text::tr("Unpack the product pack there, or choose its zip")});
+    if (state.isRunning() || !node.templateNodeId.isEmpty())
+        return;
+    const QStringList drivers =
+        missingDriverNames(run.work.plan, state.isInstalled ? state.jarNames : jarsOfPack);
+    if (!drivers.isEmpty())
+        run.fail(node.id,
+                 {Text::tr("Its JDBC driver is missing: %1").arg(drivers.join(u", "_s)),
+                  Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars")});
+}
+
+QStringList jarNamesInPack(const ClusterWork &work)
+{
+    const Result<std::unique_ptr<PackSource>> pack = openPack(work.source);
+    return pack ? (*pack)->fileNames(work.profile->driverFolder) +
+                      (*pack)->fileNames(work.profile->osgiBundleFolder)
+                : QStringList();
+}
+
+NodeCommandLine hostCheckOf(const DeploymentRun &run, const QString &node)
+{
+    const NodeState &state = *run.state.find(node);
+    qint64 megabytes = run.settings.freeMegabytes;
+    if (!state.isInstalled) // The host holds the pack twice for a moment.
+        megabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
+    QStringList arguments{u"check"_s, u"--free-megabytes"_s, QString::number(megabytes)};
+    // A server that is already running only has to be able to start again.
+    if (!run.settings.checksHosts || run.options.skipsHostChecks ||
+        (state.isRunning() && !run.isCheck()))
+        arguments.append(u"--no-host-check"_s);
+    return {node, arguments};
+}
+
+/// Returns the checks for the nodes that the schedule changes. An undo checks for edited files.
+QList<NodeCommandLine> hostChecksOf(const DeploymentRun &run)
+{
+    QList<NodeCommandLine> checks;
+    for (const Wave &wave : run.schedule.waves) {
+        for (const auto &[node, action] : wave) {
+            const QString restoreTo = restoreTargetOf(action);
+            if (!restoreTo.isEmpty())
+                checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
+            else if (std::holds_alternative<InstallFiles>(action) ||
+                     std::holds_alternative<RestartServer>(action))
+                checks.append(hostCheckOf(run, node));
+        }
+    }
+    if (run.isCheck()) {
+        for (const QString &node : run.nodeIds())
+            checks.append(hostCheckOf(run, node));
+    }
+    return checks;
+}
+
+void showCheckResults(NodeProgress &progress, const QByteArray &output)
+{
+    QStringList facts;
+    for (const auto &[key, value] : parsePorcelain(output)) {
+        if (key == "warning"_L1 || key == "failed"_L1)
+            progress.details.append(key.leftJustified(9) + value);
+        else if (key == "system"_L1)
+            facts.append(value);
+        else if (key == "java"_L1)
+            facts.append(u"Java "_s + value);
+        else if (key == "free_megabytes"_L1)
+            facts.append(Text::tr("%1 GB free").arg(value.toLongLong() / 1024));
+    }
+    progress.message = facts.join(u", "_s);
+}
+
+/// Runs the checks in batches that SSH can run in parallel, each with the current time. A check
+/// that had to wait for its turn would otherwise take the delay for a wrong clock.
+QList<NodeOutput> runWithCurrentTime(DeploymentRun &run, const QList<NodeCommandLine> &checks)
+{
+    constexpr qsizetype kBatchSize = 20;
+    QList<NodeOutput> outputs;
+    for (qsizetype i = 0; i < checks.size(); i += kBatchSize) {
+        QList<NodeCommandLine> batch = checks.mid(i, kBatchSize);
+        for (NodeCommandLine &check : batch)
+            check.arguments += {u"--time"_s, QString::number(QDateTime::currentSecsSinceEpoch())};
+        outputs += run.inspector.run(batch);
+    }
+    return outputs;
+}
+
+Result<> checkHosts(DeploymentRun &run)
+{
+    constexpr int kExitHasChanges = 1;
+    const QList<NodeCommandLine> checks = hostChecksOf(run);
+    if (checks.isEmpty())
+        return {};
+    const QStringList jarsOfPack = jarNamesInPack(run.work);
+    const QList<NodeOutput> outputs = runWithCurrentTime(run, checks);
+    for (qsizetype i = 0; i < checks.size(); ++i) {
+        const QString &node = checks[i].node;
+        const bool isUndoCheck = checks[i].arguments.first() == "undo"_L1;
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        if (!isUndoCheck && (failure || run.isCheck()))
+            showCheckResults(run.progressOf(node), outputs[i].output);
+        if (failure && (!isUndoCheck || outputs[i].exitCode != kExitHasChanges))
+            run.fail(node, *failure);
+        else if (!isUndoCheck)
+            checkPrerequisites(run, run.inspector.node(node), jarsOfPack);
+    }
+    return {};
+}
+
+/// Returns who holds a lock that must not be taken without asking, or an empty string.
+QString otherLockHolder(const DeploymentRun &run)
+{
+    for (const QString &node : run.nodeIds()) {
+        const std::optional<DeploymentLock> &lock = run.state.find(node)->lock;
+        if (lock && !RunIdentity::hasEndedHere(lock->runId))
+            return lock->holder.isEmpty() ? lock->runId : lock->holder;
+    }
+    return {};
+}
+
+Result<> reviewChanges(DeploymentRun &run)
+{
+    applyAnnouncements(run.result.nodes, run.schedule.announcements);
+    run.reviewedState = run.state;
+    run.showActivity({}, {});
+    if (run.work.isPreview && !run.isUndo())
+        return {};
+    const DeploymentOptions &options = run.options;
+    if (const QString holder = otherLockHolder(run);
+        !holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) {
+        run.result.outcome = Outcome::Declined;
+        return {};
+    }
+    DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
+    for (const Wave &wave : std::as_const(run.schedule.waves))
+        review.removedNodeCount += int(std::ranges::count_if(
+            wave, [&run](const NodeStep &step) { return !run.work.plan.node(step.node); }));
+    if (!run.schedule.waves.isEmpty() && options.confirmChanges && !options.confirmChanges(review))
+        run.result.outcome = Outcome::Declined;
+    return {};
+}
+
+/// This also proves the passwords, so no server stops for one that the database refuses.
+Result<> createDatabases(DeploymentRun &run)
+{
+    if (run.isUndo() || !run.options.prepareDatabases || run.schedule.waves.isEmpty())
+        return {};
+    const QString node = run.schedule.waves.first().first().node;
+    run.showActivity({node}, Text::tr("creating databases and tables"));
+    const Result<QString> summary =
+        run.options.prepareDatabases([&run] { return run.stopRequest() != StopRequest::None; });
+    if (summary)
+        run.progressOf(node).message = *summary;
+    else
+        run.fail(node, {summary.error().text()});
+    return {};
+}
+
+/// An earlier run may have ended because a server formed a cluster of its own. Unless this run
+/// restarts servers, that has to be corrected before more nodes start.
+Result<> checkResumedNodes(DeploymentRun &run)
+{
+    if (!run.schedule.resumesDeployment || run.schedule.stopsServers)
+        return {};
+    QStringList running = run.nodeIds();
+    running.removeIf([&run](const QString &node) {
+        const NodeState &state = *run.state.find(node);
+        return !state.isRunning() || !state.logHasStart;
+    });
+    const QSet<QString> members = nodesInClusterWith(running.value(0), run.work.plan, run.state);
+    for (const QString &node : std::as_const(running)) {
+        if (!members.contains(node))
+            run.fail(node, notInClusterFailure(running.first()));
+    }
+    return {};
+}
+
+/// Marks the running nodes as joined if the logs show it.
+Result<> checkCluster(DeploymentRun &run)
+{
+    if (run.isUndo())
+        return {};
+    if (!run.schedule.waves.isEmpty())
+        run.inspect(run.nodeIds());
+    const QString first = run.nodeIds().value(0);
+    const QSet<QString> members = nodesInClusterWith(first, run.work.plan, run.state);
+    for (const QString &node : run.nodeIds()) {
+        const NodeState &state = *run.state.find(node);
+        NodeProgress &progress = run.progressOf(node);
+        if (state.failure)
+            continue;
+        if (!state.isRunning()) {
+            run.fail(node, {Text::tr("Its server is not running")});
+        } else if (progress.step == DeploymentStep::Joined ||
+                   (members.contains(node) && (members.size() > 1 || run.nodeIds().size() == 1))) {
+            progress.step = DeploymentStep::Joined;
+        } else {
+            progress.step = DeploymentStep::Started;
+            progress.message = Text::tr("runs, but the logs do not show whether it has joined");
+        }
+    }
+    return {};
+}
+
+Result<> recordHistory(DeploymentRun &run)
+{
+    run.hasReleasedLocks = true;
+    return unlockNodes(run, true);
+}
+
+/// Replaces the plan's snapshots, which the deployment has outdated. A failure is only a warning.
+Result<> renewSnapshots(DeploymentRun &run)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&run](const QString &node) {
+        return run.schedule.waves.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
+    });
+    const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        const Result<> saved = failure ? fail(failure->cause, nodes[i])
+                                       : writeFile(run.inspector.node(nodes[i]).snapshot,
+                                                   outputs[i].output, kPrivateFileMode);
+        if (!saved)
+            run.result.warning = Text::tr("The snapshots of the plan were not updated (%1). Import "
+                                          "the cluster again to update them.")
+                                     .arg(saved.error().text());
+    }
+    return {};
+}
+
+/// A step of deploy(). A node that fails ends the run through DeploymentRun::fail().
+using Phase = Result<> (*)(DeploymentRun &run);
+
+/// These phases change nothing. A check and a dry run end after them.
+constexpr std::array<Phase, 4> kReviewPhases{inspectNodes, scheduleChanges, checkHosts,
+                                             reviewChanges};
+constexpr std::array<Phase, 6> kChangePhases{checkResumedNodes, createDatabases, runWaves,
+                                             checkCluster,      recordHistory,   renewSnapshots};
+
+Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)
+{
+    for (const Phase phase : phases) {
+        if (!run.canContinue())
+            break;
+        if (Result<> finished = phase(run); !finished)
+            return finished;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<DeploymentResult> deploy(const ClusterWork &work, const DeploymentOptions &options)
+{
+    const bool changesNodes =
+        options.kind == DeploymentKind::Deploy || options.kind == DeploymentKind::Undo;
+    if (const Result<QString> ansible = findAnsible(); !ansible && changesNodes)
+        return tl::unexpected(ansible.error());
+    const Result<SshAccess> access = withAnsibleSettings(options.access, options.settingsFile);
+    Result<HostSettings> settings = readHostSettings(options.settingsFile);
+    if (!access || !settings)
+        return tl::unexpected(access ? settings.error() : access.error());
+    settings->areOnThisComputer = options.kind == DeploymentKind::CheckLocally;
+    DeploymentRun run(work, options, *access, *settings);
+    run.work.isPreview = options.kind != DeploymentKind::Deploy;
+    Result<> finished =
+        run.ssh.folder().check().and_then([&run] { return runPhases(run, kReviewPhases); });
+    if (finished && changesNodes && run.canContinue()) {
+        finished = runPhases(run, kChangePhases);
+        // A lock that cannot be released is taken over by the next run from this computer.
+        if (!run.hasReleasedLocks)
+            std::ignore = unlockNodes(run, false);
+        recordDeployment(work.plan, options.kind, run.result.nodes);
+    }
+    run.showActivity({}, {});
+    return finished.map([&run] { return run.result; });
+}
+
+Result<> fetchLogs(const ClusterWork &work, const SshAccess &access, const QString &folder,
+                   const CancelCheck &isCancelled)
+{
+    const HostSettings settings;
+    SshSession ssh(access, {});
+    ClusterInspector inspector(work, settings, ssh, isCancelled);
+    QList<NodeCommandLine> commands;
+    for (const NodePlan &node : work.plan.nodes)
+        commands.append({node.id, {u"log"_s}});
+    const QList<NodeOutput> outputs = inspector.run(commands);
+    Result<> firstError;
+    for (qsizetype i = 0; i < outputs.size(); ++i) {
+        const std::optional<NodeFailure> &failure = outputs[i].failure;
+        const Result<> saved = failure ? fail(failure->cause, commands[i].node)
+                                       : writeFile(u"%1/%2.log"_s.arg(folder).arg(i),
+                                                   outputs[i].output, kPrivateFileMode);
+        if (firstError && !saved)
+            firstError = saved;
+    }
+    return firstError;
+}
+
+} // namespace das

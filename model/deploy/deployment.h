@@ -1,0 +1,91 @@
+#pragma once
+
+/// \file
+/// Deploys a plan over SSH, or undoes the last deployment. The command line and the window both
+/// call deploy(). deployment.cpp lists its phases.
+
+#include "deploy/nodeprogress.h"
+#include "remote/sshsession.h"
+#include "work/clusterwork.h"
+
+#include <functional>
+
+namespace das {
+
+enum class DeploymentKind : quint8 {
+    Check,        ///< Checks that all nodes can be reached and are ready. It changes nothing.
+    CheckLocally, ///< Like Check, but for installation folders on this computer.
+    DryRun,       ///< Finds out what Deploy would do on each node. It changes nothing.
+    Deploy,
+    Undo,
+};
+
+enum class StopRequest : quint8 {
+    None,
+    AfterStep, ///< Finishes the current step, and releases the nodes.
+    Now,       ///< Returns at once. A restart that is under way finishes on its host.
+};
+
+/// What a run is about to do, for the user to confirm.
+struct DeploymentReview {
+    QList<NodeProgress> nodes;
+    int removedNodeCount = 0;  ///< The nodes that stop because the plan no longer has them.
+    bool stopsServers = false; ///< True if a running server stops, even for a restart.
+};
+
+/// Creates the databases from this computer, and returns a summary for the user. It must return
+/// soon after `isCancelled` becomes true.
+using DatabasePreparation = std::function<Result<QString>(const CancelCheck &isCancelled)>;
+
+/// The options of a run. All callbacks are called in the thread that has called deploy().
+struct DeploymentOptions {
+    DeploymentKind kind = DeploymentKind::Deploy;
+    SshAccess access = {};
+    /// A file like the settings.yml of `das-setup ansible`, which overrides `access`. May be empty.
+    QString settingsFile = {};
+    bool skipsHostChecks = false;  ///< Also deploys to hosts that have failed their check.
+    QStringList skippedNodes = {}; ///< The IDs of nodes that are left for a later run.
+    DatabasePreparation prepareDatabases = {}; ///< If it is empty, the databases are left alone.
+
+    SignInQuestions signIn = {};
+    /// Asks whether to take over from the unfinished run of `holder`. An empty function declines.
+    std::function<bool(const QString &holder)> confirmTakeOver = {};
+    /// Asks before the first change. An empty function agrees.
+    std::function<bool(const DeploymentReview &review)> confirmChanges = {};
+    /// Receives the state of all nodes whenever it changes.
+    std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
+    /// Is polled several times a second. Unlike the other callbacks, it can be called in any
+    /// thread.
+    std::function<StopRequest()> stopRequest = {};
+};
+
+struct DeploymentResult {
+    enum class Outcome : quint8 {
+        Done,
+        Failed,   ///< At least one node has NodeProgress::hasFailed.
+        Stopped,  ///< The user has requested a stop.
+        Declined, ///< The user has declined a question. Nothing was changed.
+    };
+
+    Outcome outcome = Outcome::Done;
+    QList<NodeProgress> nodes = {};
+    QString warning = {}; ///< A problem that did not make the run fail.
+};
+
+/// Returns the path of ansible-playbook. Fails with installation advice if it is missing.
+Result<QString> findAnsible();
+
+/// Inspects the nodes and brings them in line with the plan, or does what `options.kind` says.
+/// After a failure or a stop, the same call resumes the deployment.
+///
+/// Problems with a node are reported in the result. The function itself fails for problems on this
+/// computer, such as an unreadable product pack or a missing Ansible.
+Result<DeploymentResult> deploy(const ClusterWork &work, const DeploymentOptions &options);
+
+/// Copies the log of each node's last server run to `folder`, as NUMBER.log, where NUMBER is the
+/// node's index in the plan. Fails with the first node whose log could not be copied, after trying
+/// all nodes.
+Result<> fetchLogs(const ClusterWork &work, const SshAccess &access, const QString &folder,
+                   const CancelCheck &isCancelled);
+
+} // namespace das

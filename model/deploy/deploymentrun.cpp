@@ -1,0 +1,103 @@
+#include "deploy/deploymentrun.h"
+
+#include <algorithm>
+
+namespace das {
+
+DeploymentRun::DeploymentRun(ClusterWork clusterWork, const DeploymentOptions &runOptions,
+                             SshAccess access, HostSettings hostSettings)
+    : work(std::move(clusterWork)),
+      options(runOptions),
+      settings(std::move(hostSettings)),
+      ssh(std::move(access), signInQuestions()),
+      // Until the first change, even a request to stop after the step can be followed at once.
+      inspector(work, settings, ssh,
+                [this] {
+                    return stopRequest() >=
+                           (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
+                }),
+      result{.nodes = initialProgress(work.plan)}
+{
+}
+
+QStringList DeploymentRun::nodeIds() const
+{
+    QStringList ids;
+    for (const NodePlan &node : work.plan.nodes) {
+        if (!options.skippedNodes.contains(node.id))
+            ids.append(node.id);
+    }
+    return ids;
+}
+
+bool DeploymentRun::canContinue()
+{
+    if (result.outcome == DeploymentResult::Outcome::Done && stopRequest() != StopRequest::None)
+        result.outcome = DeploymentResult::Outcome::Stopped;
+    return result.outcome == DeploymentResult::Outcome::Done;
+}
+
+StopRequest DeploymentRun::stopRequest() const
+{
+    return options.stopRequest ? options.stopRequest() : StopRequest::None;
+}
+
+NodeProgress &DeploymentRun::progressOf(const QString &node)
+{
+    const auto found = std::ranges::find(result.nodes, node, &NodeProgress::node);
+    return found == result.nodes.end() ? result.nodes.emplaceBack(NodeProgress{.node = node})
+                                       : *found;
+}
+
+void DeploymentRun::showActivity(const QStringList &nodes, const QString &activity)
+{
+    for (NodeProgress &node : result.nodes)
+        node.activity = nodes.contains(node.node) ? activity : QString();
+    if (options.reportProgress)
+        options.reportProgress(result.nodes);
+}
+
+void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
+{
+    if (lockedNodes.isEmpty() && stopRequest() != StopRequest::None)
+        return; // The stop has cancelled the command.
+    if (failure.isUnreachable)
+        unreachableNodes.append(node);
+    NodeProgress &progress = progressOf(node);
+    if (!progress.hasFailed)
+        progress.fail(failure);
+    if (result.outcome != DeploymentResult::Outcome::Declined)
+        result.outcome = DeploymentResult::Outcome::Failed;
+}
+
+void DeploymentRun::inspect(const QStringList &nodes)
+{
+    for (const NodeState &observed : inspector.inspect(nodes)) {
+        state.update(observed);
+        if (!observed.failure || !observed.failure->isUnreachable) {
+            NodeProgress &progress = progressOf(observed.node);
+            progress.step = std::max(progress.step, DeploymentStep::Reached);
+        }
+        if (observed.failure)
+            fail(observed.node, *observed.failure);
+    }
+}
+
+SignInQuestions DeploymentRun::signInQuestions()
+{
+    const auto trustHostKeys = [this](const QList<HostKey> &keys) {
+        if (options.signIn.trustHostKeys && options.signIn.trustHostKeys(keys))
+            return true;
+        for (const NodePlan &node : std::as_const(work.plan.nodes)) {
+            const auto key = std::ranges::find(keys, node.ip, &HostKey::host);
+            if (key != keys.end()) {
+                progressOf(node.id).newHostKey = key->fingerprint;
+                result.outcome = DeploymentResult::Outcome::Declined;
+            }
+        }
+        return false;
+    };
+    return {trustHostKeys, options.signIn.askForPassword};
+}
+
+} // namespace das

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "cluster/clusterinspector.h"
+#include "deploy/ansiblerunner.h"
+#include "deploy/deployment.h"
+#include "deploy/runidentity.h"
+#include "deploy/schedule.h"
+
+namespace das {
+
+/// The state of one call of deploy(), which its phases share. It refers to the options.
+struct DeploymentRun {
+    DeploymentRun(ClusterWork clusterWork, const DeploymentOptions &runOptions, SshAccess access,
+                  HostSettings hostSettings);
+    Q_DISABLE_COPY_MOVE(DeploymentRun)
+    ~DeploymentRun() = default;
+
+    ClusterWork work;
+    const DeploymentOptions &options;
+    HostSettings settings;
+    SshSession ssh;
+    ClusterInspector inspector;
+    RunIdentity identity;
+
+    ClusterState reviewedState; ///< The state from which the schedule was made.
+    ClusterState state;         ///< The latest state of each node.
+    QList<KnownNode> formerNodes;
+    QHash<QString, PendingChanges> pending; ///< By node ID.
+    Schedule schedule;
+    QStringList lockedNodes; ///< The nodes on which this run has tried to take the lock.
+    QStringList unreachableNodes;
+    bool hasReleasedLocks = false;
+    int waveCount = 0; ///< Makes the ID of each job on a host unique.
+    DeploymentResult result;
+
+    bool isUndo() const { return options.kind == DeploymentKind::Undo; }
+    bool isCheck() const
+    {
+        return options.kind == DeploymentKind::Check ||
+               options.kind == DeploymentKind::CheckLocally;
+    }
+    /// Returns the IDs of the plan's nodes that are not skipped.
+    QStringList nodeIds() const;
+    /// Returns true if no node has failed, and the user has neither declined nor stopped the run.
+    bool canContinue();
+    StopRequest stopRequest() const;
+
+    NodeProgress &progressOf(const QString &node);
+    /// Shows `activity` for `nodes`, and no activity for all others.
+    void showActivity(const QStringList &nodes, const QString &activity);
+    void fail(const QString &node, const NodeFailure &failure);
+    /// Inspects `nodes` and updates `state`. A node that cannot be inspected fails.
+    void inspect(const QStringList &nodes);
+
+private:
+    SignInQuestions signInQuestions();
+};
+
+/// Returns the failure of a running node that has not joined `member`.
+NodeFailure notInClusterFailure(const QString &member);
+
+/// Runs the waves of the schedule, and checks the cluster between them. Stops at the first wave in
+/// which a node fails. The function itself fails only if Ansible cannot be run.
+Result<> runWaves(DeploymentRun &run);
+
+/// Releases the lock on all nodes that can be reached. If `isFinished` is true, their history
+/// records that the deployment is complete. Fails if Ansible cannot be run.
+Result<> unlockNodes(DeploymentRun &run, bool isFinished);
+
+} // namespace das

@@ -1,0 +1,64 @@
+#include "deploy/nodeprogress.h"
+
+#include "deploy/schedule.h"
+#include "profile/startline.h"
+#include "verify/nodelog.h"
+#include "verify/verdictchecks.h"
+
+#include <algorithm>
+
+namespace das {
+
+void NodeProgress::fail(const NodeFailure &failure)
+{
+    hasFailed = true;
+    message = failure.cause;
+    remedy = failure.remedy;
+    NodeLog log;
+    log.beginFile({});
+    log.feed((details.join(u'\n') + u'\n').toUtf8());
+    const LogFacts facts = log.facts();
+    const auto known = std::ranges::find_if(facts.errors, [](const LoggedError &error) {
+        return error.known->severity == Severity::Error;
+    });
+    if (known != facts.errors.end()) {
+        message = known->known->translatedMeaning();
+        remedy = known->known->translatedFix();
+    } else if (!facts.waitingTasks.isEmpty()) { // The server got past any earlier errors.
+        const Issue waiting = waitsForTaskServers(facts);
+        message = waiting.message;
+        remedy = waiting.fix.label;
+    } else if (facts.others.count > 0) {
+        message = facts.others.text();
+    }
+}
+
+QList<NodeProgress> initialProgress(const ClusterPlan &plan)
+{
+    QList<NodeProgress> nodes;
+    int group = 0;
+    for (const QList<NodePlan> &together : startOrder(plan)) {
+        ++group;
+        for (const NodePlan &node : together)
+            nodes.append({.node = node.id, .group = group});
+    }
+    for (const NodePlan &node : plan.nodes) {
+        if (!node.roles)
+            nodes.append({.node = node.id, .group = group + 1});
+    }
+    return nodes;
+}
+
+void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements)
+{
+    QList<NodeProgress> announced;
+    for (const auto &[name, turn, text] : announcements) {
+        const qsizetype index = std::ranges::find(nodes, name, &NodeProgress::node) - nodes.begin();
+        announced.append(index < nodes.size() ? nodes.takeAt(index) : NodeProgress{.node = name});
+        announced.last().group = turn;
+        announced.last().plannedAction = text;
+    }
+    nodes = announced + nodes;
+}
+
+} // namespace das

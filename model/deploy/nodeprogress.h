@@ -1,0 +1,51 @@
+#pragma once
+
+#include "cluster/clusterstate.h"
+
+namespace das {
+
+struct Announcement;
+
+/// How far a node has come. Restored ends an undo, and Removed ends the removal of a node that the
+/// plan no longer has. The other values follow one another.
+enum class DeploymentStep : quint8 {
+    Waiting,
+    Reached,
+    Configured,
+    Started,
+    Joined,
+    Restored,
+    Removed
+};
+
+/// The progress of one node during a deployment. All texts are translated.
+struct NodeProgress {
+    QString node = {};
+    /// The position in the start order, from 1. Nodes of one group start together. It is 0 if the
+    /// server is left as it is.
+    int group = 0;
+    DeploymentStep step = DeploymentStep::Waiting;
+    QString activity = {}; ///< What is being done on the node now. Empty if it is idle.
+    bool hasFailed = false;
+    bool hasChangedFiles = false;
+    QString plannedAction = {}; ///< What will be done and why. Empty in a first deployment.
+    QString message = {};       ///< The latest result, or the cause of the failure.
+    QString remedy = {};        ///< What to do about the failure. It may be empty.
+    QStringList details = {};   ///< The end of the server's log, or the results of the host check.
+    QString newHostKey = {};    ///< The fingerprint of a host key that the user has not trusted.
+
+    bool isBusy() const { return !activity.isEmpty(); }
+    bool hasNewHostKey() const { return !newHostKey.isEmpty(); }
+    /// Marks the node as failed. If `details` show a known error of the server, that error becomes
+    /// the cause.
+    void fail(const NodeFailure &failure);
+    bool operator==(const NodeProgress &) const = default;
+};
+
+/// Returns the nodes of `plan` in start order, before anything has happened.
+QList<NodeProgress> initialProgress(const ClusterPlan &plan);
+
+/// Sorts `nodes` into the order of `announcements`, and adds the nodes that only these name.
+void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements);
+
+} // namespace das

@@ -1,0 +1,256 @@
+#include "deploy/pendingchanges.h"
+
+#include "pack/packfiles.h"
+#include "profile/startline.h"
+#include "support/fileio.h"
+#include "support/sha256.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The hashes of a file that deployments have changed. An empty hash means that it did not exist.
+struct FileRevisions {
+    QString original; ///< Before the first deployment, or after the last edit between two.
+    QStringList deployed;
+};
+
+QHash<QString, FileRevisions> revisionsByPath(const NodeHistory &history)
+{
+    QHash<QString, FileRevisions> revisions;
+    for (const AppliedBackup &backup : history.backups) {
+        for (const SavedFile &file : backup.files) {
+            FileRevisions &known = revisions[file.path];
+            if (known.deployed.isEmpty() || known.deployed.last() != file.before)
+                known = {file.before, {}};
+            known.deployed.append(file.after);
+        }
+    }
+    return revisions;
+}
+
+/// How a node differs from a bundle that was made from the product pack.
+struct HashComparison {
+    QStringList differentPaths;
+    bool hasEditedFiles = false; ///< If this is true, node.sh refuses the bundle.
+};
+
+/// Compares the hashes by the same rules as resources/node/install.sh.
+HashComparison compareHashes(const NodeChanges &bundle, const NodeState &state)
+{
+    HashComparison result;
+    QHash<QString, FileRevisions> revisions = revisionsByPath(state.history);
+    const auto compare = [&](const QString &path, const QString &before, const QString &after,
+                             const FileRevisions &known) {
+        const QString current = state.fileHashes.value(path, before);
+        if (current == after)
+            return;
+        result.differentPaths.append(path);
+        if (current != before && (!known.deployed.contains(current) || known.original != before))
+            result.hasEditedFiles = true;
+    };
+    for (const FileChange &file : bundle.files)
+        compare(file.path, file.isNew ? QString() : sha256Of(file.before), sha256Of(file.after),
+                revisions.take(file.path));
+    // A file that the plan no longer changes gets its original content back. Added jars stay.
+    for (const auto &[path, known] : revisions.asKeyValueRange()) {
+        if (!known.original.isEmpty() || !path.endsWith(".jar"_L1))
+            compare(path, known.original, known.original, known);
+    }
+    return result;
+}
+
+bool startsFromNodes(const ClusterWork &work)
+{
+    return work.source.isEmpty() || std::ranges::any_of(work.plan.nodes, [](const NodePlan &node) {
+               return !node.snapshot.isEmpty() || !node.templateNodeId.isEmpty();
+           });
+}
+
+/// Returns true if `node` starts from its snapshot rather than from the product pack.
+Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
+                                const ClusterWork &work, WorkChanges &packChanges)
+{
+    if (!startsFromNodes(work)) {
+        if (!state.snapshot)
+            return false;
+        return packChanges.of({node, work.source}).map([&state](const NodeChanges &bundle) {
+            return compareHashes(bundle, state).hasEditedFiles;
+        });
+    }
+    const bool isNew =
+        !state.snapshot || PackFiles(*state.snapshot, *work.profile).editedFiles().isEmpty();
+    if (isNew && !node.snapshot.isEmpty() && node.templateNodeId.isEmpty())
+        return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
+                             "takes (\"like\")")
+                        .arg(node.id));
+    const bool needsPack = !state.snapshot || (isNew && !node.templateNodeId.isEmpty());
+    if (needsPack && work.source.isEmpty())
+        return fail(Text::tr("%1 is a new node; choose a product pack").arg(node.id));
+    return !needsPack;
+}
+
+/// Returns true if `content` has every line of `masked` that contains no placeholder. If not, the
+/// bundle also reverts a setting that the plan no longer mentions.
+bool hasVisibleLinesOf(const QByteArray &masked, const QByteArray &content)
+{
+    const QList<QByteArray> lines = content.split('\n');
+    return std::ranges::all_of(masked.split('\n'), [&lines](const QByteArray &line) {
+        return lines.contains(line) || !secretPlaceholdersIn(line).isEmpty();
+    });
+}
+
+const FileChange *findFileChange(const NodeChanges &changes, const QString &path)
+{
+    const auto found = std::ranges::find(changes.files, path, &FileChange::path);
+    return found == changes.files.end() ? nullptr : &*found;
+}
+
+/// `edits` are the changes relative to the node's current files.
+PendingFileChange describeFileChange(const QString &path, const NodeChanges &edits,
+                                     const NodeChanges &bundle)
+{
+    const FileChange *edited = findFileChange(edits, path);
+    const FileChange *installed = findFileChange(bundle, path);
+    if (edited == nullptr || installed == nullptr || edited->changes.isEmpty())
+        return {path};
+    const auto countOf = [edited](EditEffect effect) {
+        return std::ranges::count(edited->changes, effect, &Change::effect);
+    };
+    const auto changesAccount = [](const Change &change) {
+        return change.editId.endsWith(".url"_L1) || change.editId.endsWith(".user"_L1);
+    };
+    PendingFileChange file{path};
+    // A server that is not clustered yet has no cluster to leave.
+    const bool enablesClustering = std::ranges::find(edited->changes, u"clustering.enable"_s,
+                                                     &Change::editId) != edited->changes.end();
+    if (countOf(EditEffect::SplitsCluster) > 0 && !enablesClustering)
+        file.effect = EditEffect::SplitsCluster;
+    else if (countOf(EditEffect::NeedsRestart) == 0 &&
+             hasVisibleLinesOf(edited->after, installed->after))
+        file.effect = EditEffect::NextStart;
+    file.replacesPassword = path.endsWith("-datasources.xml"_L1) &&
+                            std::ranges::any_of(edited->changes, &Change::secret) &&
+                            std::ranges::none_of(edited->changes, changesAccount);
+    return file;
+}
+
+/// A masked password always differs from the plan's. This function keeps such a file out of the
+/// bundle if the digest has shown that the node already has that password.
+QStringList dropUnchangedFiles(NodeChanges &bundle, const NodeChanges &edits)
+{
+    QStringList paths;
+    for (const FileChange &file : std::exchange(bundle.files, {})) {
+        if (findFileChange(edits, file.path) == nullptr) {
+            bundle.unchangedFiles->append(
+                {file.path, file.before, file.before, file.mode, false, false, {}});
+        } else {
+            bundle.files.append(file);
+            paths.append(file.path);
+        }
+    }
+    return paths;
+}
+
+Result<PendingChanges> pendingChangesOf(NodeChanges bundle, NodePlan node, const NodeState &state,
+                                        const ClusterWork &work)
+{
+    node.templateNodeId.clear();
+    const Result<NodeChanges> edits =
+        state.snapshot
+            ? computeChanges(*work.profile, work.plan, node, work.secrets, *state.snapshot)
+            : NodeChanges();
+    if (!edits)
+        return tl::unexpected(edits.error());
+    const QStringList paths = bundle.unchangedFiles ? dropUnchangedFiles(bundle, *edits)
+                                                    : compareHashes(bundle, state).differentPaths;
+    PendingChanges pending{bundle};
+    for (const QString &path : paths)
+        pending.files.append(describeFileChange(path, *edits, bundle));
+    const QString currentCommand =
+        state.history.backups.isEmpty() ? QString() : state.history.backups.last().startCommand;
+    pending.changesStartCommand =
+        !currentCommand.isEmpty() &&
+        currentCommand != startCommandLine(*work.profile, node, bundle.launcherHasRoleFlags);
+    return pending;
+}
+
+} // namespace
+
+bool PendingChanges::hasEffect(EditEffect effect) const
+{
+    return std::ranges::find(files, effect, &PendingFileChange::effect) != files.end();
+}
+
+Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const ClusterState &state)
+{
+    WorkChanges packChanges(work);
+    const bool needsAll = startsFromNodes(work);
+    QStringList ids;
+    for (const NodePlan &node : work.plan.nodes) {
+        const NodeState *nodeState = state.find(node.id);
+        if (nodeState == nullptr || !nodeState->isInstalled)
+            continue;
+        if (!needsAll) {
+            const Result<NodeChanges> bundle = packChanges.of({node, work.source});
+            if (!bundle)
+                return tl::unexpected(bundle.error());
+            const HashComparison comparison = compareHashes(*bundle, *nodeState);
+            if (!comparison.hasEditedFiles &&
+                (comparison.differentPaths.isEmpty() || !nodeState->isRunning()))
+                continue;
+        }
+        ids.append(node.id);
+    }
+    return ids;
+}
+
+Result<ClusterWork> withCurrentSources(ClusterWork work, const ClusterState &state,
+                                       const QString &folder)
+{
+    const ClusterWork planned = work;
+    WorkChanges packChanges(planned);
+    int fileCount = 0;
+    for (NodePlan &node : work.plan.nodes) {
+        const NodeState *nodeState = state.find(node.id);
+        if (nodeState == nullptr)
+            continue;
+        const Result<bool> usesSnapshot =
+            startsFromSnapshot(node, *nodeState, planned, packChanges);
+        if (!usesSnapshot)
+            return tl::unexpected(usesSnapshot.error());
+        node.snapshot.clear();
+        if (!*usesSnapshot || !nodeState->snapshot)
+            continue;
+        node.snapshot = folder + u'/' + QString::number(++fileCount) + kSnapshotSuffix;
+        if (const Result<> saved =
+                writeFile(node.snapshot, nodeState->snapshot->bytes, kPrivateFileMode);
+            !saved)
+            return tl::unexpected(saved.error());
+    }
+    return work;
+}
+
+Result<QList<PendingChanges>> pendingChanges(const ClusterWork &work, const ClusterState &state)
+{
+    WorkChanges changes(work);
+    QList<PendingChanges> allPending;
+    for (const NodeStart &source : startsOfBundles(work)) {
+        const NodeState *nodeState = state.find(source.node.id);
+        if (nodeState == nullptr)
+            continue;
+        const Result<PendingChanges> pending =
+            changes.of(source).and_then([&](const NodeChanges &bundle) {
+                return pendingChangesOf(bundle, source.node, *nodeState, work);
+            });
+        if (!pending)
+            return tl::unexpected(pending.error());
+        allPending.append(*pending);
+    }
+    return allPending;
+}
+
+} // namespace das

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "cluster/clusterstate.h"
+#include "work/clusterwork.h"
+
+namespace das {
+
+/// A file on a node that a deployment will change.
+struct PendingFileChange {
+    QString path;
+    EditEffect effect = EditEffect::NeedsRestart;
+    /// True if the file gets another password for the same database user and URL.
+    bool replacesPassword = false;
+};
+
+/// The difference between the plan and the observed state of one node.
+struct PendingChanges {
+    NodeChanges bundle; ///< What node.sh installs. It skips the files that are already current.
+    QList<PendingFileChange> files = {};
+    bool changesStartCommand = false;
+
+    bool hasEffect(EditEffect effect) const;
+};
+
+/// Returns the IDs of the nodes whose file hashes are not enough for pendingChanges(): their files
+/// were edited, they run and will change, or the plan does not start from a product pack. Fails if
+/// the changes cannot be computed.
+Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const ClusterState &state);
+
+/// Returns `work` with each node starting from the right source. A node whose files were edited or
+/// imported starts from its snapshot in `state`, which is saved in `folder`. Others start from the
+/// product pack. Fails if a node has lost its configuration, or needs a pack that the plan lacks.
+Result<ClusterWork> withCurrentSources(ClusterWork work, const ClusterState &state,
+                                       const QString &folder);
+
+/// Returns the pending changes of each plan node that `state` contains, in the order of the plan.
+/// `work` is the result of withCurrentSources(). Fails if the changes cannot be computed.
+Result<QList<PendingChanges>> pendingChanges(const ClusterWork &work, const ClusterState &state);
+
+} // namespace das

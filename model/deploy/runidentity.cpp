@@ -1,0 +1,55 @@
+#include "deploy/runidentity.h"
+
+#include "support/fileio.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QStandardPaths>
+#include <QSysInfo>
+#include <QUuid>
+
+#include <sys/file.h>
+
+namespace das {
+
+namespace {
+
+QString runMarkerPath(const QString &id)
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+           u"/das-setup/runs/"_s + id;
+}
+
+bool tryToLock(const QFile &file)
+{
+    return ::flock(file.handle(), LOCK_EX | LOCK_NB) == 0;
+}
+
+} // namespace
+
+RunIdentity::RunIdentity()
+    : m_id(QUuid::createUuid().toString(QUuid::WithoutBraces)),
+      m_marker(runMarkerPath(m_id))
+{
+    // Without the marker, the only consequence is a question in the next run.
+    QDir().mkpath(runMarkerPath({}));
+    if (m_marker.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_marker))
+        m_marker.remove();
+    m_holder =
+        u"%1@%2, %3"_s.arg(QFileInfo(m_marker).owner(), QSysInfo::machineHostName(),
+                           QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
+}
+
+RunIdentity::~RunIdentity()
+{
+    if (!m_holdsLocks)
+        m_marker.remove();
+}
+
+bool RunIdentity::hasEndedHere(const QString &id)
+{
+    QFile marker(runMarkerPath(QUuid::fromString(id).toString(QUuid::WithoutBraces)));
+    return marker.open(QIODevice::ReadOnly) && tryToLock(marker);
+}
+
+} // namespace das

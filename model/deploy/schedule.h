@@ -1,0 +1,99 @@
+#pragma once
+
+/// \file
+/// Decides what a deployment or its undo does on each node, and in which order. These functions
+/// contact no host. resources/node/README.md shows the command of node.sh for each action.
+
+#include "deploy/pendingchanges.h"
+
+#include <variant>
+
+namespace das {
+
+/// Takes the deployment lock, and does nothing else.
+struct LockNode {};
+/// Installs the pending files, and unpacks the product pack first if necessary.
+struct InstallFiles {
+    bool needsRestart = true; ///< False if a running server has no use for the new files.
+};
+struct StartServer {
+    /// True to wait only for the cluster port. The first node may not finish its start alone.
+    bool isFirstMember = false;
+    QString indexId = {}; ///< The index node ID of the node that this one replaces, if any.
+};
+struct StopServer {};
+/// Stops the server, changes its files and starts it, as one job on the host.
+struct RestartServer {
+    /// The nodes that do this node's work in the meantime.
+    QStringList mustBeRunning = {};
+    /// The last backup that stays, or "-" for none. If it is empty, the pending files are
+    /// installed.
+    QString restoreTo = {};
+};
+/// Restores the backups after `restoreTo`, and leaves the server as it is.
+struct RestoreFiles {
+    QString restoreTo;
+};
+/// Stops the server, restores the backups after `restoreTo`, and removes the service.
+struct RemoveNode {
+    QString restoreTo;
+    bool keepsFolder = false; ///< False to remove a folder that a deployment has unpacked.
+};
+
+using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
+                                RestoreFiles, RemoveNode>;
+
+/// Returns the last backup that stays if `action` restores files, and otherwise an empty string.
+QString restoreTargetOf(const NodeAction &action);
+
+struct NodeStep {
+    QString node; ///< The name of the node, as in NodeState::node.
+    NodeAction action;
+};
+
+/// Steps with the same kind of action that run in parallel. The cluster is checked between waves.
+using Wave = QList<NodeStep>;
+
+/// Tells the user what will happen to a node.
+struct Announcement {
+    QString node;
+    int turn = 0; ///< The position in the order, from 1. It is 0 if the server is left as it is.
+    QString text;
+};
+
+struct Schedule {
+    QList<Wave> waves = {}; ///< Empty if there is nothing to do.
+    /// Sorted by turn. Empty for a first deployment, in which all nodes simply start in order.
+    QList<Announcement> announcements = {};
+    QList<KnownNode> removedNodes = {}; ///< The nodes that the history will no longer list.
+    QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
+    bool resumesDeployment = false;     ///< True if an earlier run has not finished it.
+    bool stopsServers = false;          ///< True if a running server stops, even for a restart.
+};
+
+/// What schedule() needs besides the plan and the state.
+struct ScheduleInput {
+    QList<PendingChanges> pending;
+    /// The nodes of nodesMissingFromPlan(). Those that `state` shows to be of this cluster stop.
+    QList<KnownNode> formerNodes = {};
+    /// True if the database passwords are tested before any change. Only then may all servers stop
+    /// at once for a new password.
+    bool testsPasswords = false;
+};
+
+/// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.
+///
+/// New nodes start first, then former nodes stop, and then the changed nodes restart one at a time.
+/// The node that started first restarts last, so that the leader changes only once. If a database
+/// password is replaced, all servers restart together, because those with the old password would
+/// block the others (facts: databases, a changed password).
+///
+/// Fails if a running node would leave the cluster when it restarts.
+Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
+                          const ScheduleInput &input);
+
+/// Returns the steps that undo the last deployment. A server that ran before that deployment runs
+/// again with its previous files, and a server that it added stops.
+Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether);
+
+} // namespace das

@@ -1,0 +1,402 @@
+#include "deploy/deploymentrun.h"
+
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// What an action means for node.sh and for the progress of its node.
+struct ActionDetails {
+    QStringList arguments;
+    QString activity;
+    DeploymentStep stepAfterwards = DeploymentStep::Reached;
+    bool installsFiles = false;
+    bool startsServer = false;
+};
+
+struct DescribeAction {
+    ActionDetails operator()(const LockNode & /*action*/) const
+    {
+        return {{u"lock"_s}, Text::tr("is being checked")};
+    }
+    ActionDetails operator()(const InstallFiles &action) const
+    {
+        QStringList arguments{u"install"_s};
+        if (!action.needsRestart)
+            arguments.append(u"--no-restart"_s);
+        return {arguments, Text::tr("its files change"), DeploymentStep::Configured, true};
+    }
+    ActionDetails operator()(const StartServer &action) const
+    {
+        QStringList arguments{u"start"_s};
+        if (action.isFirstMember)
+            arguments += {u"--until"_s, u"cluster"_s};
+        if (!action.indexId.isEmpty())
+            arguments += {u"--index-id"_s, action.indexId};
+        return {arguments, Text::tr("starts"), DeploymentStep::Started, false,
+                !action.isFirstMember};
+    }
+    ActionDetails operator()(const StopServer & /*action*/) const
+    {
+        return {{u"stop"_s}, Text::tr("stops")};
+    }
+    ActionDetails operator()(const RestartServer &action) const
+    {
+        if (action.restoreTo.isEmpty())
+            return {{u"restart"_s, u"--install"_s},
+                    Text::tr("restarts with changed files"),
+                    DeploymentStep::Started,
+                    true,
+                    true};
+        return {{u"restart"_s, u"--undo"_s, u"--to"_s, action.restoreTo},
+                Text::tr("restarts with its previous files"),
+                DeploymentStep::Restored,
+                false,
+                true};
+    }
+    ActionDetails operator()(const RestoreFiles &action) const
+    {
+        return {{u"undo"_s, u"--to"_s, action.restoreTo},
+                Text::tr("its previous files are restored"),
+                DeploymentStep::Restored};
+    }
+    ActionDetails operator()(const RemoveNode &action) const
+    {
+        QStringList arguments{u"stop"_s, u"--undo"_s, u"--to"_s, action.restoreTo};
+        if (action.keepsFolder)
+            arguments.append(u"--keep-folder"_s);
+        return {arguments, Text::tr("stops, and its previous files are restored"),
+                action.keepsFolder ? DeploymentStep::Removed : DeploymentStep::Restored};
+    }
+};
+
+ActionDetails detailsOf(const NodeStep &step)
+{
+    return std::visit(DescribeAction(), step.action);
+}
+
+QStringList nodesOfWave(const Wave &wave)
+{
+    QStringList nodes;
+    for (const NodeStep &step : wave)
+        nodes.append(step.node);
+    return nodes;
+}
+
+/// Returns the options that make node.sh refuse a node which another run has locked or changed
+/// since the review.
+QStringList lockArguments(DeploymentRun &run, const QString &node)
+{
+    if (run.work.plan.node(node) == nullptr)
+        return {};
+    const NodeState &reviewed = *run.reviewedState.find(node);
+    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s, reviewed.newestBackup};
+    // A node without an installation folder can only be locked by the step that creates it.
+    if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
+        arguments += {u"--acquire"_s, u"--by"_s, run.identity.holder()};
+        if (reviewed.lock)
+            arguments += {u"--take-over"_s, reviewed.lock->runId};
+    }
+    if (!run.lockedNodes.contains(node)) {
+        run.lockedNodes.append(node);
+        run.identity.setHoldsLocks(true);
+    }
+    return arguments;
+}
+
+/// Version 1.0 did not record the start command in its backups, so node.sh has to be told.
+QString previousStartCommand(const NodeState &state, const QStringList &arguments)
+{
+    const qsizetype restoreTo = arguments.indexOf("--to"_L1);
+    const QString name = restoreTo < 0 ? state.history.lastBackupName() : arguments[restoreTo + 1];
+    const auto backup = std::ranges::find(state.history.backups, name, &AppliedBackup::name);
+    return backup == state.history.backups.end() ? QString() : backup->startCommand;
+}
+
+AnsibleStep ansibleStepOf(DeploymentRun &run, const QString &node, const ActionDetails &details)
+{
+    const NodeState &reviewed = *run.reviewedState.find(node);
+    AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
+    step.arguments += lockArguments(run, node);
+    step.arguments += {u"--job"_s,
+                       u"%1.%2"_s.arg(run.identity.id()).arg(run.waveCount),
+                       u"--deployment"_s,
+                       run.schedule.deployment,
+                       u"--previous-start"_s,
+                       previousStartCommand(reviewed, details.arguments)};
+    step.arguments += run.inspector.commonArguments(node);
+    if (!details.installsFiles) {
+        step.bundle = {{kNodeScriptPath, run.inspector.script(node)}};
+        return step;
+    }
+    const NodeChanges &changes = run.pending[node].bundle;
+    step.bundle = installedFilesOf(changes);
+    step.bundle.append({kNodeScriptPath, run.inspector.script(node, changes)});
+    if (!reviewed.isInstalled)
+        step.pack = run.work.source;
+    return step;
+}
+
+Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleStep> &steps)
+{
+    ++run.waveCount;
+    return runWithAnsible(steps, run.ssh, [&run] { return run.stopRequest() == StopRequest::Now; });
+}
+
+Result<QList<NodeOutput>> performWave(DeploymentRun &run, const Wave &wave)
+{
+    run.showActivity(nodesOfWave(wave), detailsOf(wave.first()).activity);
+    QList<AnsibleStep> steps;
+    for (const NodeStep &step : wave)
+        steps.append(ansibleStepOf(run, step.node, detailsOf(step)));
+    return performSteps(run, steps);
+}
+
+void appendSentence(QString &text, const QString &sentence)
+{
+    text = text.isEmpty() ? sentence : text + u". "_s + sentence;
+}
+
+/// Adds the state in which a failed step has left the server, as it is observed now.
+void explainServerState(DeploymentRun &run, const QString &node, const NodeOutput &output)
+{
+    if (output.exitCode < 0) {
+        appendSentence(run.progressOf(node).remedy,
+                       Text::tr("The host finishes a step that it has begun. Run the same command "
+                                "again when it responds"));
+        return;
+    }
+    const NodeState now = run.inspector.inspect({node}).first();
+    const NodeState &before = *run.reviewedState.find(node);
+    if (now.failure)
+        return;
+    run.state.update(now);
+    QString &remedy = run.progressOf(node).remedy;
+    if (!now.isRunning())
+        appendSentence(remedy, Text::tr("Its server is not running"));
+    else if (now.server == before.server)
+        appendSentence(remedy, Text::tr("Its server is still running"));
+    else if (before.isRunning() && now.history.lastBackupName() == before.history.lastBackupName())
+        appendSentence(remedy, Text::tr("It is running again with its previous files"));
+}
+
+void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+{
+    const ActionDetails details = detailsOf(step);
+    const QList<PorcelainLine> lines = parsePorcelain(output.output);
+    NodeProgress &progress = run.progressOf(step.node);
+    if (output.failure) {
+        progress.details = porcelainValues(lines, "log"_L1);
+        run.fail(step.node, *output.failure);
+        if (!std::holds_alternative<LockNode>(step.action) &&
+            (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
+            explainServerState(run, step.node, output);
+        return;
+    }
+    if (details.stepAfterwards > progress.step) {
+        progress.step = details.stepAfterwards;
+        progress.message.clear();
+    }
+    if (details.installsFiles && !porcelainValues(lines, "changed"_L1).isEmpty())
+        progress.hasChangedFiles = true;
+    if (const QString seconds = porcelainValues(lines, "started_in"_L1).value(0);
+        !seconds.isEmpty())
+        progress.message = Text::tr("started in %1 s").arg(seconds);
+    if (const QString kept = porcelainValues(lines, "kept_folder"_L1).value(0); !kept.isEmpty())
+        progress.message =
+            Text::tr("its folder is now %1: delete it once nobody needs it").arg(kept);
+    NodeState state = *run.state.find(step.node);
+    state.isInstalled = state.isInstalled || details.installsFiles;
+    if (details.stepAfterwards == DeploymentStep::Started || details.startsServer)
+        state.server = u"started"_s; // The next inspection identifies the process.
+    if (std::holds_alternative<StopServer>(step.action) ||
+        std::holds_alternative<RemoveNode>(step.action))
+        state.server.clear();
+    if (state.server != run.state.find(step.node)->server)
+        state.members.clear();
+    run.state.update(state);
+}
+
+/// Restores the nodes of an installation that has failed on another node.
+Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<NodeOutput> &outputs)
+{
+    Wave reverting;
+    for (qsizetype i = 0; i < wave.size(); ++i) {
+        const QString &node = wave[i].node;
+        const NodeState &before = *run.reviewedState.find(node);
+        const QString restoreTo = before.history.lastBackupName();
+        if (!porcelainValues(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
+            reverting.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
+                                                       : NodeAction(RemoveNode{restoreTo})});
+    }
+    if (reverting.isEmpty() || run.stopRequest() == StopRequest::Now)
+        return {};
+    return performWave(run, reverting).map([&](const QList<NodeOutput> &results) {
+        for (qsizetype i = 0; i < reverting.size(); ++i) {
+            recordOutput(run, reverting[i], results[i]);
+            run.progressOf(reverting[i].node).hasChangedFiles = results[i].failure.has_value();
+        }
+    });
+}
+
+/// Returns true if the nodes that take over from a restarting node are running now.
+bool areStandInsRunning(DeploymentRun &run, const NodeStep &step)
+{
+    const auto *restart = std::get_if<RestartServer>(&step.action);
+    if (restart == nullptr)
+        return true;
+    run.inspect(restart->mustBeRunning);
+    for (const QString &standIn : restart->mustBeRunning) {
+        if (const NodeState &state = *run.state.find(standIn); !state.failure && !state.isRunning())
+            run.fail(step.node,
+                     {Text::tr("It was not restarted, because %1 is not running and has to take "
+                               "over in the meantime")
+                          .arg(standIn),
+                      Text::tr("Run the same command again to start that node first")});
+    }
+    return run.canContinue();
+}
+
+/// Returns the node whose log shows who joins: one that was running before `started`, if possible.
+QString findWitness(const DeploymentRun &run, const QStringList &started)
+{
+    for (const NodeProgress &node : initialProgress(run.work.plan)) {
+        const NodeState *state = run.state.find(node.node);
+        if (state != nullptr && state->isRunning() && !started.contains(node.node))
+            return node.node;
+    }
+    return started.first();
+}
+
+/// Waits until `started` have joined the cluster. Returns the nodes that have not.
+QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, const QString &witness)
+{
+    QStringList awaited = started;
+    awaited.removeAll(witness);
+    if (awaited.isEmpty())
+        return {};
+    run.showActivity(awaited, Text::tr("joins the cluster"));
+    const NodeState observed = run.inspector.waitUntilJoined(witness, awaited);
+    if (observed.failure) {
+        run.fail(witness, *observed.failure);
+        return {};
+    }
+    run.state.update(observed);
+    if (!observed.isRunning()) {
+        run.fail(witness, {Text::tr("Its server has ended while other nodes were joining")});
+        return {};
+    }
+    awaited.removeIf([&](const QString &node) {
+        return observed.members.contains(run.inspector.node(node).endpoint());
+    });
+    run.inspect(awaited); // If the witness has joined them instead, their own logs show it.
+    awaited.removeIf([&](const QString &node) {
+        const NodeState &state = *run.state.find(node);
+        return state.failure || state.members.contains(run.inspector.node(witness).endpoint());
+    });
+    return awaited;
+}
+
+Result<> checkJoined(DeploymentRun &run, const Wave &wave)
+{
+    const QStringList started = nodesOfWave(wave);
+    const QString witness = findWitness(run, started);
+    const QStringList alone = waitUntilJoined(run, started, witness);
+    const bool isObserved = run.result.outcome != DeploymentResult::Outcome::Failed;
+    for (const QString &node : started) {
+        NodeProgress &progress = run.progressOf(node);
+        if (alone.contains(node))
+            run.fail(node, notInClusterFailure(witness));
+        else if (isObserved)
+            progress.step = std::max(progress.step, DeploymentStep::Joined);
+    }
+    if (alone.isEmpty() || run.isUndo() ||
+        !std::holds_alternative<RestartServer>(wave.first().action))
+        return {};
+    const QString &node = wave.first().node;
+    const RestartServer restore{.restoreTo =
+                                    run.reviewedState.find(node)->history.lastBackupName()};
+    return performWave(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
+        run.progressOf(node).hasChangedFiles = outputs.first().failure.has_value();
+        explainServerState(run, node, outputs.first());
+    });
+}
+
+Result<> runWave(DeploymentRun &run, const Wave &wave)
+{
+    if (!areStandInsRunning(run, wave.first()))
+        return {};
+    const Result<QList<NodeOutput>> outputs = performWave(run, wave);
+    if (!outputs)
+        return tl::unexpected(outputs.error());
+    for (qsizetype i = 0; i < wave.size(); ++i)
+        recordOutput(run, wave[i], outputs->at(i));
+    if (run.result.outcome != DeploymentResult::Outcome::Failed)
+        return detailsOf(wave.first()).startsServer ? checkJoined(run, wave) : Result<>();
+    return std::holds_alternative<InstallFiles>(wave.first().action)
+               ? revertInstallation(run, wave, *outputs)
+               : Result<>();
+}
+
+QStringList historyArguments(const DeploymentRun &run)
+{
+    QStringList arguments{u"--finished"_s};
+    for (const KnownNode &node : run.schedule.removedNodes)
+        arguments += {u"--record"_s, u"removed="_s + node.toRecord()};
+    QStringList indexIds;
+    for (const NodeState &state : run.state.nodes) {
+        if (!state.indexId.isEmpty() && run.work.plan.node(state.node) != nullptr)
+            indexIds.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
+    }
+    for (const QString &record : std::as_const(indexIds))
+        arguments += {u"--record"_s, record};
+    return arguments;
+}
+
+} // namespace
+
+NodeFailure notInClusterFailure(const QString &member)
+{
+    return {Text::tr("It runs, but is not in one cluster with %1").arg(member),
+            Text::tr("Let each node reach the other's cluster port, and stop servers that were "
+                     "started with older files")};
+}
+
+Result<> runWaves(DeploymentRun &run)
+{
+    for (const Wave &wave : std::as_const(run.schedule.waves)) {
+        if (!run.canContinue())
+            break;
+        if (Result<> performed = runWave(run, wave); !performed)
+            return performed;
+    }
+    return {};
+}
+
+Result<> unlockNodes(DeploymentRun &run, bool isFinished)
+{
+    QStringList nodes = run.lockedNodes;
+    nodes.removeIf([&run](const QString &node) { return run.unreachableNodes.contains(node); });
+    if (nodes.isEmpty() || run.stopRequest() == StopRequest::Now)
+        return {};
+    const ActionDetails unlock{
+        QStringList{u"unlock"_s} + (isFinished ? historyArguments(run) : QStringList()), {}};
+    QList<AnsibleStep> steps;
+    for (const QString &node : std::as_const(nodes))
+        steps.append(ansibleStepOf(run, node, unlock));
+    return performSteps(run, steps).map([&](const QList<NodeOutput> &outputs) {
+        bool holdsLocks = nodes.size() != run.lockedNodes.size();
+        for (qsizetype i = 0; i < nodes.size(); ++i) {
+            const std::optional<NodeFailure> &failure = outputs[i].failure;
+            holdsLocks = holdsLocks || failure.has_value();
+            if (failure && isFinished)
+                run.fail(nodes[i], *failure);
+        }
+        run.identity.setHoldsLocks(holdsLocks);
+    });
+}
+
+} // namespace das

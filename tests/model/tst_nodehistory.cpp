@@ -1,0 +1,99 @@
+#include "cluster/clusterstate.h"
+
+#include <QTest>
+
+namespace das {
+
+namespace {
+
+const NodeIdentity kNode{u"das.domain"_s, u"192.0.2.11"_s, u"/opt/das"_s};
+
+/// The cluster.json of version 1.0 after two deployments, of which the second changed the roles.
+const QByteArray kLegacyHistory =
+    R"(legacy_history={"own": {"address": "192.0.2.11", "domain": "das.domain", "home": "/opt/das"},
+legacy_history= "earlier": [{"before": "", "rollout": "20260101T100000000Z", "was": {"ran": false, "start": null}}],
+legacy_history= "before": "20260101T100005Z-101", "rollout": "20260202T100000000Z", "open": false,
+legacy_history= "was": {"ran": true, "start": "sh bin/wso2server.sh start"}, "start": "sh bin/wso2server.sh -indexerNode start",
+legacy_history= "ids": {"n1": "abc"}, "nodes": [{"address": "192.0.2.11", "home": "/opt/das", "id": "n1"}]}
+)";
+const QByteArray kTwoBackups = "backup=20260101T100005Z-101\nbackup_file=- 11 lib/a b.jar\n"
+                               "backup=20260202T100005Z-101\n";
+
+NodeHistory historyOf(const QByteArray &output, const NodeIdentity &identity = kNode)
+{
+    return readNodeHistory(parsePorcelain(output), identity);
+}
+
+} // namespace
+
+class TestNodeHistory : public QObject {
+    Q_OBJECT
+
+private slots:
+    void history_of_version_1_assigns_each_backup_to_its_deployment()
+    {
+        const NodeHistory history = historyOf(kTwoBackups + kLegacyHistory);
+        QCOMPARE(history.backups.size(), 2);
+        QCOMPARE(history.backups[0].deployment, u"20260101T100000000Z"_s);
+        QCOMPARE(history.backups[0].startCommand, u"sh bin/wso2server.sh start"_s);
+        QVERIFY(history.backups[0].previousServer.isEmpty());
+        QCOMPARE(history.backups[0].files, (QList<SavedFile>{{{}, u"11"_s, u"lib/a b.jar"_s}}));
+        QCOMPARE(history.backups[1].startCommand, u"sh bin/wso2server.sh -indexerNode start"_s);
+        QVERIFY(!history.backups[1].previousServer.isEmpty());
+        QCOMPARE(history.lastFinished, u"20260202T100000000Z"_s);
+        QCOMPARE(history.indexIds.value(u"n1"_s), u"abc"_s);
+        QVERIFY(!history.isDamaged);
+    }
+
+    void empty_record_counts_as_damaged()
+    {
+        QVERIFY(historyOf(kTwoBackups + "legacy_history=\n").isDamaged);
+        QVERIFY(historyOf(kTwoBackups + "backup_record=\n").isDamaged);
+        QVERIFY(!historyOf(kTwoBackups).isDamaged);
+    }
+
+    void copied_folder_has_no_history_of_its_own()
+    {
+        const NodeHistory history = historyOf(kTwoBackups + kLegacyHistory,
+                                              {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
+        QVERIFY(history.nodes.isEmpty());
+        QVERIFY(history.backups.last().isForeign);
+    }
+
+    void node_is_recognized_after_changing_its_domain_and_then_its_address()
+    {
+        const NodeHistory history = historyOf("history=own=old.domain\t192.0.2.9\t/opt/das\n"
+                                              "history=index=n1\tabc\n"
+                                              "history=own=das.domain\t192.0.2.9\t/opt/das\n");
+        QCOMPARE(history.indexIds.value(u"n1"_s), u"abc"_s);
+    }
+
+    void removed_node_is_no_longer_listed()
+    {
+        const NodeHistory history =
+            historyOf(kLegacyHistory + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                       "history=removed=n1\t192.0.2.11\t/opt/das\n"
+                                       "history=finished=20260303T100000000Z\n");
+        QVERIFY(history.nodes.isEmpty());
+        QCOMPARE(history.removedNodes.value(history.lastFinished).size(), 1);
+    }
+
+    void truncated_status_is_a_failure()
+    {
+        QVERIFY(readNodeState(u"n1"_s, "server=12:34\n", kNode).failure);
+        QVERIFY(readNodeState(u"n1"_s, "server=12:34\ninstalled=yes\n", kNode).isRunning());
+    }
+
+    void invalid_node_in_a_history_is_never_contacted()
+    {
+        ClusterState state{{{.node = u"n1"_s}}};
+        const KnownNode valid{u"n2"_s, u"192.0.2.12"_s, u"/opt/das"_s};
+        state.nodes[0].history.nodes = {{u"n3"_s, u"-not an address"_s, u"/opt/das"_s}, valid};
+        QCOMPARE(nodesMissingFromPlan({}, state), QList<KnownNode>{valid});
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestNodeHistory)
+#include "tst_nodehistory.moc"

@@ -1,0 +1,194 @@
+#include "deploy/schedule.h"
+
+#include <QTest>
+
+namespace das {
+
+namespace {
+
+const QString kFirst = u"20260101T100000000Z"_s;
+const QString kSecond = u"20260202T100000000Z"_s;
+
+/// Returns the waves as a text such as "lock r1 r2, restart r2".
+QString wavesOf(const Schedule &schedule)
+{
+    const QStringList names = u"lock install start stop restart restore remove"_s.split(u' ');
+    QStringList waves;
+    for (const Wave &wave : schedule.waves) {
+        QString text = names[qsizetype(wave.first().action.index())];
+        for (const NodeStep &step : wave)
+            text += u' ' + step.node;
+        waves.append(text);
+    }
+    return waves.join(u", "_s);
+}
+
+} // namespace
+
+/// Each test starts with two receivers and an indexer that run after one finished deployment.
+class TestSchedule : public QObject {
+    Q_OBJECT
+
+    ClusterPlan m_plan;
+    ClusterState m_state;
+    ScheduleInput m_input;
+
+    void addNode(const QString &id, Role role, const QString &address)
+    {
+        NodePlan &node = m_plan.nodes.emplaceBack();
+        node.id = id;
+        node.roles = role;
+        node.ip = address;
+        node.home = u"/opt/das"_s;
+        m_state.nodes.append({.node = id});
+        m_input.pending.emplaceBack().bundle.nodeId = id;
+    }
+
+    void changeAll(const PendingFileChange &file)
+    {
+        for (PendingChanges &pending : m_input.pending)
+            pending.files = {file};
+    }
+
+    void addSecondBackup(qsizetype node, const QString &previousServer = u"earlier"_s)
+    {
+        m_state.nodes[node].history.backups.append({.name = u"20260202T100005Z-101"_s,
+                                                    .deployment = kSecond,
+                                                    .previousServer = previousServer});
+    }
+
+    KnownNode addFormerNode(const QString &id)
+    {
+        const KnownNode former{id, u"192.0.2.99"_s, u"/opt/das"_s};
+        m_input.formerNodes = {former};
+        m_state.nodes.append({.node = former.displayName(), .history = {.identities = {{}}}});
+        return former;
+    }
+
+    Schedule scheduled() const { return schedule(m_plan, m_state, m_input).value(); }
+
+private slots:
+    void init()
+    {
+        m_plan = {};
+        m_state = {};
+        m_input = {};
+        addNode(u"r1"_s, Role::Receiver, u"192.0.2.11"_s);
+        addNode(u"r2"_s, Role::Receiver, u"192.0.2.12"_s);
+        addNode(u"i1"_s, Role::Indexer, u"192.0.2.13"_s);
+        for (NodeState &state : m_state.nodes) {
+            state.isInstalled = state.isHostPrepared = true;
+            state.server = u"running"_s;
+            state.history = {.backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirst}},
+                             .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
+                             .lastFinished = kFirst};
+        }
+    }
+
+    void first_deployment_installs_everywhere_and_starts_in_order()
+    {
+        for (NodeState &state : m_state.nodes)
+            state = {.node = state.node};
+        QCOMPARE(wavesOf(scheduled()), u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
+        QVERIFY(std::get<StartServer>(scheduled().waves[1][0].action).isFirstMember);
+    }
+
+    void unchanged_cluster_needs_no_wave() { QVERIFY(scheduled().waves.isEmpty()); }
+
+    void changed_nodes_restart_one_at_a_time_and_the_first_node_last()
+    {
+        changeAll({u"carbon.xml"_s});
+        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
+        QCOMPARE(std::get<RestartServer>(scheduled().waves[2][0].action).mustBeRunning,
+                 QStringList{u"r1"_s});
+        QVERIFY(scheduled().announcements[0].text.contains("no other node takes over"_L1));
+    }
+
+    void new_node_joins_without_a_restart()
+    {
+        changeAll({u"axis2.xml"_s, EditEffect::NextStart});
+        addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
+        QCOMPARE(wavesOf(scheduled()), u"install r1 r2 i1 i2, start i2"_s);
+        QVERIFY(!scheduled().stopsServers);
+    }
+
+    void replacement_starts_after_its_predecessor_has_stopped_and_inherits_its_index_id()
+    {
+        m_state.nodes[2] = {.node = u"i1"_s};
+        m_state.nodes[0].history.indexIds = {{u"i1"_s, u"abc"_s}};
+        addFormerNode(u"i1"_s);
+        QCOMPARE(wavesOf(scheduled()),
+                 u"lock r1 r2 i1, remove i1 (192.0.2.99), install i1, start i1"_s);
+        QCOMPARE(std::get<StartServer>(scheduled().waves.last()[0].action).indexId, u"abc"_s);
+    }
+
+    void former_node_of_another_cluster_is_left_alone()
+    {
+        addFormerNode(u"i2"_s);
+        m_state.nodes.last().history = {};
+        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1"_s);
+    }
+
+    void tested_new_password_restarts_all_nodes_together()
+    {
+        changeAll({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
+        QVERIFY(wavesOf(scheduled()).contains("restart i1"_L1));
+        m_input.testsPasswords = true;
+        QCOMPARE(wavesOf(scheduled()),
+                 u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
+    }
+
+    void change_that_splits_a_running_cluster_is_refused()
+    {
+        changeAll({u"axis2.xml"_s, EditEffect::SplitsCluster});
+        QVERIFY(!schedule(m_plan, m_state, m_input));
+    }
+
+    void server_that_predates_its_files_restarts_and_the_deployment_resumes()
+    {
+        addSecondBackup(1, u"running"_s);
+        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1, restart r2"_s);
+        QCOMPARE(scheduled().deployment, kSecond);
+    }
+
+    void new_deployment_sorts_last_even_if_the_clock_is_behind()
+    {
+        m_state.nodes[0].history.lastFinished = u"29990101T100000000Z"_s;
+        QVERIFY(scheduled().deployment > m_state.nodes[0].history.lastFinished);
+    }
+
+    void undo_restores_only_the_nodes_of_the_last_deployment()
+    {
+        addSecondBackup(1);
+        const Schedule undo = scheduleUndo(m_plan, m_state, true);
+        QCOMPARE(wavesOf(undo), u"lock r1 r2 i1, restart r2"_s);
+        QCOMPARE(restoreTargetOf(undo.waves[1][0].action), u"20260101T100005Z-101"_s);
+    }
+
+    void undo_of_the_first_deployment_removes_all_nodes()
+    {
+        QCOMPARE(wavesOf(scheduleUndo(m_plan, m_state, true)), u"lock r1 r2 i1, remove r1 r2 i1"_s);
+    }
+
+    void undo_of_a_password_change_restarts_the_nodes_together()
+    {
+        for (const qsizetype node : {0, 1}) {
+            addSecondBackup(node);
+            m_state.nodes[node].history.lastBackupChangesPassword = true;
+        }
+        QCOMPARE(wavesOf(scheduleUndo(m_plan, m_state, true)),
+                 u"lock r1 r2 i1, stop r1 r2, restore r1 r2, start r1 r2"_s);
+    }
+
+    void installation_by_hand_is_undone_before_the_deployment_below_it()
+    {
+        m_state.nodes[2].history.backups.append(
+            {.name = u"20260303T100005Z-101"_s, .previousServer = u"earlier"_s});
+        QCOMPARE(wavesOf(scheduleUndo(m_plan, m_state, true)), u"lock r1 r2 i1, restart i1"_s);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestSchedule)
+#include "tst_schedule.moc"
