@@ -13,13 +13,14 @@ add_library(das_cli STATIC
     cli/reportcommand.cpp
     cli/diffcommand.cpp
     cli/explaincommand.cpp
+    cli/fetchjars.cpp
     cli/help.cpp
     cli/importcommand.cpp
     cli/interruption.cpp
     cli/probecommand.cpp
     cli/productscommand.cpp
     cli/restorecommand.cpp
-    cli/rolloutcommand.cpp
+    cli/deploycommand.cpp
     cli/samplecommand.cpp
     cli/secretsource.cpp
     cli/snapshotcommand.cpp

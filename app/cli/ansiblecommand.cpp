@@ -1,4 +1,5 @@
 #include "cli/commands.h"
+#include "cli/fetchjars.h"
 #include "export/ansible.h"
 #include "support/text.h"
 
@@ -8,14 +9,14 @@ namespace {
 
 void runAnsible(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadValidPlan(context);
+    std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
     if (const Result<> fits = checkRollout(work->plan); !fits)
         return context.reportError(ExitUsage, fits.error());
     const std::optional<PackSurveys> packs =
         inspectNodeSources(startsOfBundles(*work), *work, context);
-    if (!packs)
+    if (!packs || !fetchMissingJars(*work, context))
         return;
     printPackWarnings(*work, *packs, context);
     const Result<WrittenExport> written = writeAnsible(*work, context.text(u"--out"_s));
@@ -37,7 +38,8 @@ Command ansibleCommand()
         {planOption(),
          {u"--out"_s, OptionKind::Required,
           Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
-          Completion::folder()}},
+          Completion::folder()},
+         fetchJarsOption()},
         runAnsible};
 }
 

@@ -135,7 +135,8 @@ Command applyCommand()
          {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
          {u"--yes"_s, OptionKind::Flag, Text::tr("Deploys even if a server is running")},
          secretsOption()},
-        runApply};
+        runApply,
+        true};
 }
 
 } // namespace das

@@ -1,50 +1,16 @@
 #include "cli/commands.h"
 
 #include "change/computechanges.h"
+#include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
 #include "export/bundle.h"
 #include "export/wholepack.h"
-#include "pack/jardownloads.h"
 #include "support/text.h"
 
 namespace das {
 
 namespace {
-
-/// Downloads the missing jars and adds them to `plan`, without changing the plan file. Fails if a
-/// jar can neither be downloaded nor found on this computer.
-Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
-                             const Interruption &stopSignals, const CommandContext &context)
-{
-    const QList<JarInfo> jarsOnThisComputer = scanForJars({}).discoveredJars;
-    for (const JarSource &jar : missingJars(plan, packs)) {
-        // One download can provide several of the missing jars, so skip a jar that is no longer
-        // missing.
-        if (!jarFileNames(missingJars(plan, packs)).contains(jar.name))
-            continue;
-        Result<QString> path = downloadJar(jar, [&] { return stopSignals.isStopRequested(); });
-        const JarSource manualDownloadSource = jarForManualDownload(jar);
-        const auto manuallyDownloadedJar = std::ranges::find(
-            jarsOnThisComputer, QString(manualDownloadSource.name), &JarInfo::name);
-        if (!path && manualDownloadSource.mavenCoordinates.isEmpty() &&
-            manuallyDownloadedJar != jarsOnThisComputer.end())
-            path = manuallyDownloadedJar->path;
-        if (!path)
-            return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
-                            .arg(Error{path.error().message, manualDownloadSource.name}.text(),
-                                 manualDownloadSource.page));
-        context.printMessage(*path);
-        addJarToPlan(plan, *path);
-    }
-    // Validate the plan again and print its warnings about database connections, because some of
-    // them can be detected only after the JDBC drivers have been downloaded.
-    for (const Issue &issue : validate(plan, nullptr)) {
-        if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
-            context.printMessage(formatIssue(issue));
-    }
-    return {};
-}
 
 void runBundle(CommandContext &context)
 {
@@ -60,15 +26,9 @@ void runBundle(CommandContext &context)
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
-    if (!packs)
+    if (!packs || !fetchMissingJars(*work, context))
         return;
     const Interruption stopSignals;
-    if (context.hasFlag(u"--fetch-jars"_s)) {
-        if (const Result<> downloadResult =
-                downloadMissingJars(work->plan, *packs, stopSignals, context);
-            !downloadResult)
-            return context.reportError(ExitFailure, downloadResult.error());
-    }
     printPackWarnings(*work, *packs, context);
     const auto shouldContinue = [&](int /*doneCount*/) { return !stopSignals.isStopRequested(); };
     const Result<WrittenExport> exportResult =
@@ -96,8 +56,7 @@ Command bundleCommand()
               Completion::folder()},
              {u"--full"_s, OptionKind::Flag,
               Text::tr("Includes the whole product pack, which must be a zip")},
-             {u"--fetch-jars"_s, OptionKind::Flag,
-              Text::tr("Downloads missing jars with Maven and includes them")},
+             fetchJarsOption(),
              secretsOption()},
             runBundle};
 }

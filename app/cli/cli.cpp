@@ -90,11 +90,18 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sampleCommand(),  productsCommand(),  checkCommand(),   explainCommand(),
-            probeCommand(),   diffCommand(),      applyCommand(),   restoreCommand(),
-            bundleCommand(),  ansibleCommand(),   rolloutCommand(), diagramCommand(),
-            reportCommand(),  databasesCommand(), verifyCommand(),  importCommand(),
-            snapshotCommand()};
+    return {sampleCommand(),  productsCommand(), checkCommand(),    explainCommand(),
+            testCommand(),    diffCommand(),     deployCommand(),   undoCommand(),
+            applyCommand(),   restoreCommand(),  bundleCommand(),   ansibleCommand(),
+            rolloutCommand(), diagramCommand(),  reportCommand(),   databasesCommand(),
+            verifyCommand(),  importCommand(),   snapshotCommand(), probeCommand()};
+}
+
+QList<Command> visibleCommands()
+{
+    QList<Command> visible = commands();
+    visible.removeIf([](const Command &command) { return command.isHidden; });
+    return visible;
 }
 
 CommandOption planOption()
@@ -131,7 +138,7 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         return usageErrorMessage(app, error).toStdString();
     });
     const QList<Command> allCommands = commands();
-    setHelp(rootParser, programHelp(allCommands));
+    setHelp(rootParser, programHelp(visibleCommands()));
     for (const Command &command : allCommands)
         addSubcommand(rootParser, command);
 

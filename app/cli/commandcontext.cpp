@@ -1,6 +1,7 @@
 #include "cli/commandcontext.h"
 
 #include "pack/cachingpack.h"
+#include "pack/jardownloads.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
@@ -121,6 +122,9 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
         jar = toAbsolutePath(jar);
     for (NodePlan &node : plan->nodes)
         node.snapshot = toAbsolutePath(node.snapshot);
+    QString &keyFile = plan->ssh.keyFile;
+    keyFile = toAbsolutePath(keyFile.startsWith("~/"_L1) ? QDir::homePath() + keyFile.sliced(1)
+                                                         : keyFile);
     return ClusterWork{*plan, {}, toAbsolutePath(plan->source), profileById(plan->product), file};
 }
 
@@ -133,6 +137,11 @@ std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext
         context.reportError(ExitUsage, {unsupportedProductText.arg(work->plan.product), file});
         return std::nullopt;
     }
+    const QStringList addedJars =
+        work ? addDownloadedJars(work->plan, work->source) : QStringList();
+    if (!addedJars.isEmpty())
+        context.printMessage(Text::tr("Using these downloaded jars from %1: %2")
+                                 .arg(jarDownloadFolder(), addedJars.join(u", "_s)));
     return work;
 }
 

@@ -72,6 +72,7 @@ struct CommandContext {
 std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context);
 
 /// Loads a plan like loadPlan(), but also fails with ExitUsage if its product is not supported.
+/// Jars that were downloaded earlier are added to the plan if the nodes lack them.
 std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext &context);
 
 /// Loads and validates the plan file that is named on the command line. If the plan is unreadable

@@ -5,8 +5,11 @@
 
 namespace das {
 
-/// Returns all subcommands of das-setup, in the order in which the help lists them.
+/// Returns all subcommands of das-setup, in the order in which the help lists them. The
+/// list includes the hidden commands.
 QList<Command> commands();
+/// Returns the subcommands that the help, the man pages and the shell completions list.
+QList<Command> visibleCommands();
 
 // Each of the following functions describes one subcommand. To add a subcommand, create
 // <name>command.cpp, declare its function here, and add it to commands() in cli.cpp.
@@ -14,17 +17,20 @@ Command sampleCommand();
 Command productsCommand();
 Command checkCommand();
 Command explainCommand();
-Command probeCommand();
+Command testCommand();
+Command probeCommand(); ///< The former name of `test`, as a hidden command.
 Command diffCommand();
-Command applyCommand();
-Command restoreCommand();
+Command deployCommand();
+Command undoCommand();
+Command applyCommand();   ///< The former name of `deploy --local`, as a hidden command.
+Command restoreCommand(); ///< The former name of `undo` for folders, as a hidden command.
 Command bundleCommand();
 Command diagramCommand();
 Command reportCommand();
 Command databasesCommand();
 Command verifyCommand();
 Command ansibleCommand();
-Command rolloutCommand();
+Command rolloutCommand(); ///< The former name of `deploy`, as a hidden command.
 Command importCommand();
 Command snapshotCommand();
 

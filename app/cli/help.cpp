@@ -76,7 +76,7 @@ QList<HelpRow> gettingStartedRows()
 {
     return {{u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
             {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
-            {u"das-setup probe orders.dasplan"_s, Text::tr("tests the connections")},
+            {u"das-setup test orders.dasplan"_s, Text::tr("tests the connections")},
             {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
             {u"das-setup bundle orders.dasplan --out bundles"_s,
              Text::tr("creates a zip for each node")},

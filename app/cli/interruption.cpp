@@ -6,16 +6,16 @@ namespace das {
 
 namespace {
 
-std::atomic_bool wasSignalReceived = false;
-static_assert(std::atomic_bool::is_always_lock_free); // Required for use in a signal handler.
+std::atomic_int signalCount = 0;
+static_assert(std::atomic_int::is_always_lock_free); // Required for use in a signal handler.
 
 } // namespace
 
 Interruption::Interruption()
 {
-    wasSignalReceived = false;
+    signalCount = 0;
     struct sigaction recordSignalAction {};
-    recordSignalAction.sa_handler = [](int) { wasSignalReceived = true; };
+    recordSignalAction.sa_handler = [](int) { ++signalCount; };
     recordSignalAction.sa_flags = SA_RESTART;
     ::sigaction(SIGINT, &recordSignalAction, &m_previousSigint);
     ::sigaction(SIGTERM, &recordSignalAction, &m_previousSigterm);
@@ -33,7 +33,12 @@ Interruption::~Interruption()
 
 bool Interruption::isStopRequested() const
 {
-    return wasSignalReceived;
+    return signalCount > 0;
+}
+
+bool Interruption::isRepeated() const
+{
+    return signalCount > 1;
 }
 
 } // namespace das

@@ -15,6 +15,9 @@ public:
     Q_DISABLE_COPY_MOVE(Interruption)
 
     bool isStopRequested() const;
+    /// Returns true if a second signal has arrived, which means that the user does not want to
+    /// wait.
+    bool isRepeated() const;
 
 private:
     struct sigaction m_previousSigint {};

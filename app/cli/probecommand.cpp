@@ -124,15 +124,15 @@ void runProbe(CommandContext &context)
 
 } // namespace
 
-Command probeCommand()
+Command testCommand()
 {
-    return {u"probe"_s,
+    return {u"test"_s,
             Text::tr(
                 "Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts"),
             Text::tr("Prints one line for each test: status, service, target, result, fix. Exit "
                      "code 1: a test failed."),
-            {u"das-setup probe orders.dasplan"_s,
-             u"das-setup probe orders.dasplan --only databases,svn --timeout 10"_s},
+            {u"das-setup test orders.dasplan"_s,
+             u"das-setup test orders.dasplan --only databases,svn --timeout 10"_s},
             {planOption(),
              secretsOption(),
              jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
@@ -146,6 +146,14 @@ Command probeCommand()
               {},
               u"5"_s}},
             runProbe};
+}
+
+Command probeCommand()
+{
+    Command command = testCommand();
+    command.name = u"probe"_s;
+    command.isHidden = true;
+    return command;
 }
 
 } // namespace das

@@ -130,7 +130,8 @@ Command restoreCommand()
              {u"--json"_s, OptionKind::Flag,
               Text::tr("With --list: prints a JSON array of objects with these keys: %1")
                   .arg(u"home, backup, state, files"_s)}},
-            runRestore};
+            runRestore,
+            true};
 }
 
 } // namespace das

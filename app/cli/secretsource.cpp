@@ -55,7 +55,7 @@ bool isPasswordName(const QString &key)
 {
     const bool hasPasswordKeyPrefix =
         key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
-    return key == kDatabasePasswordName || key == kSvnPasswordName ||
+    return key == kDatabasePasswordName || key == kSvnPasswordName || key == kSshPasswordName ||
            (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
 }
 
@@ -134,9 +134,12 @@ std::optional<QString> promptForPassword(const QString &name, const CommandConte
 namespace {
 
 /// Returns whether to prompt the user for an optional password. Returns false for the password of
-/// an Oracle schema, because a schema usually shares the password of its database connection.
+/// an Oracle schema, because a schema usually shares the password of its database connection. Also
+/// returns false for the SSH password, because most users sign in with a key.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
+    if (name == kSshPasswordName)
+        return false;
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
         return databasePasswordName(sharedDatabase.key) == name &&
                plan.connectionOf(plan.databases.*sharedDatabase.member).type->usesUserAsDatabase;
@@ -166,6 +169,8 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
         if (!readResult)
             return tl::unexpected(readResult.error());
     }
+    if (!(requiredNames + optionalPasswordNames).contains(kSshPasswordName))
+        secrets.remove(kSshPasswordName);
     const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
     if (secrets.contains(databasePasswordAlias) && !secrets.contains(kDatabasePasswordName))
         secrets.insert(kDatabasePasswordName, secrets.take(databasePasswordAlias));
@@ -194,6 +199,12 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
     return secrets;
 }
 
+Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context)
+{
+    return readSecrets(context.text(u"--secrets"_s), {}, plan, context, {kSshPasswordName})
+        .map([](const Secrets &secrets) { return secrets.value(kSshPasswordName); });
+}
+
 bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames)
 {
@@ -203,6 +214,7 @@ bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandCon
         work.secrets = *secrets;
     else
         context.reportError(ExitUsage, secrets.error());
+    work.secrets.remove(kSshPasswordName);
     return secrets.has_value();
 }
 

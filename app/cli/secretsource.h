@@ -9,9 +9,15 @@ namespace das {
 ///
 /// Fails if a required password is not found. Fails if `secretsFile` is unreadable, invalid or
 /// accessible to other users. The error never contains a password.
+///
+/// The result contains the SSH password only if one of the two lists names it.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames = {});
+
+/// Returns the SSH user's password from the file of --secrets or from the keyring, or an empty
+/// string if neither has it. Never prompts. Fails if the secrets file cannot be used.
+Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context);
 
 /// Collects the named passwords and stores them in `work`. On failure, prints the error, sets the
 /// exit code to ExitUsage and returns false.

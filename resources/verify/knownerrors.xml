@@ -68,7 +68,7 @@
            cure="Increase max_connections. Each node uses about 50 for each database"/>
     <error id="database.url-options" signs="Unknown database '" also="=true'"
            means="The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing"
-           cure="Deploy the plan again: das-setup apply"/>
+           cure="Deploy the plan again: das-setup deploy --local"/>
     <error id="database.unknown" signs="Unknown database '|FATAL: database &quot;|Cannot open database &quot;"
            means="A database is missing"
            cure="Create it: das-setup databases"/>
@@ -77,10 +77,10 @@
            cure="Enter the service name or SID"/>
     <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
            means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
-           cure="Test the connection with das-setup probe. Compare the datasource with cipher-text.properties"/>
+           cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
     <error id="database.unreachable" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
-           cure="Check address, port and firewall. Run das-setup probe on this node"/>
+           cure="Check address, port and firewall. Run das-setup test on this node"/>
     <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
            means="The JDBC driver is missing"
            cure="Add the driver's jar, as described in the bundle's README, then restart the server"/>
@@ -134,19 +134,19 @@
            cure="Use MySQL Connector/J instead of MariaDB Connector/J"/>
     <error id="store.database-lookup" signs="Error in looking up database type"
            means="The database of a store cannot be reached"
-           cure="Read the SQL message in this line. Run das-setup probe on this node"/>
+           cure="Read the SQL message in this line. Run das-setup test on this node"/>
     <error id="store.hbase-definition" signs="Failed to initialize HBase configuration"
            means="The HBase datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
     <error id="store.hbase" signs="Error establishing connection to HBase instance|Error checking existence of table"
            means="HBase cannot be reached"
-           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup probe on this node"/>
+           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node"/>
     <error id="store.hdfs-definition" signs="Failed to initialize HDFS configuration"
            means="The HDFS datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
     <error id="store.hdfs" signs="Error establishing connection to HDFS instance"
            means="HDFS cannot be reached"
-           cure="Check the NameNode's name and port. Run das-setup probe on this node"/>
+           cure="Check the NameNode's name and port. Run das-setup test on this node"/>
     <error id="store.class" signs="Error in creating analytics record store with name"
            means="A record store could not be created"
            cure="Compare analytics-config.xml with the plan: das-setup diff"/>
@@ -195,7 +195,7 @@
            cure="Restart this node"/>
     <error id="cluster.loopback" logger="HazelcastClusteringAgent" signs="localMemberHost is configured to use the loopback address"
            means="This node announces itself to the others as 127.0.0.1"
-           cure="Set localMemberHost to the node's address: das-setup apply"/>
+           cure="Set localMemberHost to the node's address: das-setup deploy --local"/>
     <error id="cluster.scheme" signs="Invalid membership scheme"
            means="The membership scheme in axis2.xml is not valid"
            cure="Set membershipScheme to wka"/>
@@ -330,13 +330,13 @@
            cure="Create the folder .subversion there, and make this user its owner"/>
     <error id="sync.directory" signs="Error while attempting to create the directory"
            means="The folder in the Subversion repository could not be created"
-           cure="Check the user's permission to commit with das-setup probe"/>
+           cure="Check the user's permission to commit with das-setup test"/>
     <error id="sync.checkout" signs="Error while checking out or updating artifacts from the SVN"
            means="Artifacts could not be checked out from Subversion"
-           cure="Test the user with das-setup probe. After a conflict, empty deployment/server and restart the server"/>
+           cure="Test the user with das-setup test. After a conflict, empty deployment/server and restart the server"/>
     <error id="sync.commit" signs="Error while committing artifacts to the SVN"
            means="Artifacts could not be committed to Subversion"
-           cure="Check the user's permission to commit with das-setup probe"/>
+           cure="Check the user's permission to commit with das-setup test"/>
     <error id="sync.start" signs="Error while initializing a deployment synchronizer"
            means="The deployment synchronizer failed to start"
            cure="Read the cause below this line"/>

@@ -394,7 +394,7 @@ private slots:
         QVERIFY2(!diffs.contains(u"wso2.qa.das.domain"_s), qPrintable(diffs));
     }
 
-    void rollback_script_of_a_bundle_undoes_an_apply()
+    void script_of_a_bundle_undoes_an_apply()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         m_plan.source = home(u"dashboard"_s);
@@ -405,7 +405,7 @@ private slots:
         shell.setProcessChannelMode(QProcess::MergedChannels);
         shell.start(u"sh"_s, {u"-c"_s,
                               u"cd \"$1\" && unzip -q receiver1.zip -d bundle && "
-                              "sh bundle/das-setup/rollback.sh \"$2\""_s,
+                              "sh bundle/das-setup/node.sh undo \"$2\""_s,
                               u"sh"_s, path(u"out"_s), home(u"receiver1"_s)});
         QVERIFY(shell.waitForFinished());
         QVERIFY2(shell.exitCode() == 0, shell.readAll().constData());

@@ -14,7 +14,7 @@ const QString kProgram = u"das-setup"_s;
 QSet<QString> verbNames()
 {
     QSet<QString> names;
-    for (const Command &command : commands())
+    for (const Command &command : visibleCommands())
         names.insert(command.name);
     return names;
 }
@@ -71,7 +71,7 @@ void TestCompletion::shell_offers_every_verb_and_option()
     }
     QCOMPARE(setOf(complete({kProgram, {}}, {})), verbNames());
     QCOMPARE(setOf(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
-    for (const Command &command : commands())
+    for (const Command &command : visibleCommands())
         QCOMPARE(setOf(complete({kProgram, command.name, u"--"_s}, {})),
                  acceptedLongOptions(command) + QSet{u"--help"_s});
 }
@@ -86,7 +86,7 @@ void TestCompletion::bash_completes_option_values_data()
                             << QStringList{u"folder"_s};
     QTest::newRow("folder behind =")
         << QStringList{u"bundle"_s, plan, u"--out"_s, u"="_s, u"fo"_s} << QStringList{u"folder"_s};
-    QTest::newRow("home") << QStringList{u"restore"_s, {}} << QStringList{u"folder"_s};
+    QTest::newRow("home") << QStringList{u"undo"_s, u"fol"_s} << QStringList{u"folder"_s};
     QTest::newRow("node") << QStringList{u"diff"_s, plan, u"--node"_s, u"re"_s}
                           << QStringList{u"receiver1"_s, u"receiver2"_s};
     QTest::newRow("log") << QStringList{u"verify"_s, plan, u"--logs"_s, u"dash"_s}
@@ -95,14 +95,14 @@ void TestCompletion::bash_completes_option_values_data()
                              << QStringList{u"fully-distributed"_s, u"minimum-ha"_s, u"custom"_s};
     QTest::newRow("product") << QStringList{u"sample"_s, u"--product"_s, u"wso2das-3.1"_s}
                              << QStringList{u"wso2das-3.1.0"_s};
-    QTest::newRow("probe") << QStringList{u"probe"_s, plan, u"--only"_s, u"mysql,h"_s}
-                           << QStringList{u"mysql,hbase"_s, u"mysql,hdfs"_s, u"mysql,hosts"_s};
+    QTest::newRow("test") << QStringList{u"test"_s, plan, u"--only"_s, u"mysql,h"_s}
+                          << QStringList{u"mysql,hbase"_s, u"mysql,hdfs"_s, u"mysql,hosts"_s};
     QTest::newRow("rule") << QStringList{u"explain"_s, u"cluster.receiver.too-m"_s}
                           << QStringList{u"cluster.receiver.too-many"_s};
     QTest::newRow("plan after a flag")
         << QStringList{u"check"_s, u"--json"_s, u"o"_s} << QStringList{plan};
     QTest::newRow("nothing for a number")
-        << QStringList{u"probe"_s, plan, u"--timeout"_s, {}} << QStringList{};
+        << QStringList{u"test"_s, plan, u"--timeout"_s, {}} << QStringList{};
     QTest::newRow("nothing behind sample") << QStringList{u"sample"_s, {}} << QStringList{};
 }
 
@@ -129,7 +129,7 @@ void TestCompletion::fish_completes_option_values()
              (QStringList{u"receiver1"_s, u"receiver2"_s}));
     QCOMPARE(offered(u"verify orders.dasplan --logs dashboard=ot"_s),
              QStringList{u"dashboard=other.txt"_s});
-    QCOMPARE(offered(u"probe orders.dasplan --only mysql,s"_s), QStringList{u"mysql,svn"_s});
+    QCOMPARE(offered(u"test orders.dasplan --only mysql,s"_s), QStringList{u"mysql,svn"_s});
     QCOMPARE(offered(u"sample --product wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
 }
 
@@ -146,7 +146,7 @@ void TestCompletion::zsh_offers_values()
     QCOMPARE(offered(u"diff orders.dasplan --node re"_s),
              (QStringList{u"receiver1"_s, u"receiver2"_s}));
     QCOMPARE(offered(u"verify orders.dasplan --logs dash"_s), QStringList{u"dashboard"_s});
-    QCOMPARE(offered(u"probe orders.dasplan --only hbase,s"_s), QStringList{u"svn"_s});
+    QCOMPARE(offered(u"test orders.dasplan --only hbase,s"_s), QStringList{u"svn"_s});
     QCOMPARE(offered(u"sample --product=wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }

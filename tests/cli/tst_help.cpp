@@ -77,7 +77,7 @@ QString verbsPage()
 {
     QString list;
     QString verbs;
-    for (const Command &command : commands()) {
+    for (const Command &command : visibleCommands()) {
         const QString text = command.description + u". "_s + command.longDescription;
         list += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
         verbs += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
@@ -103,6 +103,7 @@ private slots:
     void every_verb_has_help();
     void every_help_text_is_translatable();
     void main_help_lists_verbs_variables_and_exit_codes();
+    void hidden_command_works_but_is_not_listed();
     void usage_error_is_explained_data();
     void usage_error_is_explained();
     void man_page_lists_every_verb();
@@ -153,11 +154,20 @@ void TestHelp::main_help_lists_verbs_variables_and_exit_codes()
     const CliRun run = runCliCommand({u"--help"_s});
     QCOMPARE(run.exitCode, 0);
     const QString help = QString::fromUtf8(run.out);
-    for (const Command &command : commands())
+    for (const Command &command : visibleCommands())
         QVERIFY(help.simplified().contains(command.name + u' ' + command.description));
     for (const char *word : {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets",
                              "--version", "man das-setup", "  0  ", "  1  ", "  2  ", "  3  "})
         QVERIFY2(run.out.contains(word), word);
+}
+
+void TestHelp::hidden_command_works_but_is_not_listed()
+{
+    QVERIFY(!runCliCommand({u"--help"_s}).out.contains("probe"));
+    QVERIFY(!manPageSource(kProgram).contains(u".SS probe"_s));
+    QCOMPARE(
+        runCliCommand({u"probe"_s, u"--help"_s}).out.replace("das-setup probe", "das-setup test"),
+        runCliCommand({u"test"_s, u"--help"_s}).out);
 }
 
 void TestHelp::usage_error_is_explained_data()
@@ -182,7 +192,7 @@ void TestHelp::usage_error_is_explained_data()
                               << QByteArray("--node takes one value\n"
                                             "See `das-setup diff --help`.\n");
     QTest::newRow("zero timeout")
-        << QStringList{u"probe"_s, u"a.dasplan"_s, u"--timeout"_s, u"0"_s}
+        << QStringList{u"test"_s, u"a.dasplan"_s, u"--timeout"_s, u"0"_s}
         << QByteArray("--timeout: 0 is not valid; enter more than 0 and at most 3600 seconds\n");
 }
 
@@ -199,7 +209,7 @@ void TestHelp::man_page_lists_every_verb()
 {
     const QString page = manPageSource(kProgram);
     QSet<QString> all{u"--help"_s, u"--version"_s};
-    for (const Command &command : commands()) {
+    for (const Command &command : visibleCommands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
         QVERIFY2(section.contains(subcommandSynopsis(command)), qPrintable(command.name));
         for (const CommandOption &option : command.options)

@@ -17,6 +17,7 @@ class TestSecretSource : public QObject {
 private slots:
     void init();
     void file_takes_precedence_over_the_environment();
+    void ssh_password_is_returned_only_on_request();
     void environment_is_used_without_a_file();
     void child_processes_do_not_inherit_password_variables();
     void empty_variable_counts_as_missing();
@@ -67,6 +68,16 @@ void TestSecretSource::file_takes_precedence_over_the_environment()
     QVERIFY_OK(secrets);
     QVERIFY((*secrets ==
              Secrets{{kDatabasePasswordName, u"of the file"_s}, {kSvnPasswordName, u""_s}}));
+}
+
+void TestSecretSource::ssh_password_is_returned_only_on_request()
+{
+    CommandContext context{{m_in, m_out, m_err, {}}};
+    QCOMPARE(readSshPassword({}, context).value(), QString());
+    const QString file = saved(R"({"mysql.password": "a", "ssh.password": "b"})");
+    context.arguments.insert(u"--secrets"_s, {file});
+    QCOMPARE(readSshPassword({}, context).value(), u"b"_s);
+    QCOMPARE(read(file, {}).value().keys(), QStringList{kDatabasePasswordName});
 }
 
 void TestSecretSource::environment_is_used_without_a_file()

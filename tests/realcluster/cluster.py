@@ -44,7 +44,6 @@ class Cluster:
         self.use_new_database_user('das', 'first & <password>')
         self.settings = folder / 'settings.yml'
         self.settings.write_text(json.dumps({
-            'ansible_become_method': 'su', 'ansible_become_flags': '-s /bin/sh', 'ansible_python_interpreter': '/usr/bin/python3',
             'ansible_ssh_private_key_file': str(folder / 'key'),
             'ansible_ssh_common_args': f'-F none -o UserKnownHostsFile={folder}/known'}))
 
@@ -71,8 +70,8 @@ class Cluster:
             raise Failure(f'Expected: das-setup {" ".join(map(str, arguments))} exits with {exit_code}\nObserved: {outcome}')
         return outcome.output
 
-    def deploy(self, *options, exit_code=0):
-        return self.das_setup('rollout', self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', '--settings', self.settings,
+    def deploy(self, *options, exit_code=0, command='deploy'):
+        return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', '--settings', self.settings,
                               *options, exit_code=exit_code)
 
     def verify(self, nodes):

@@ -183,7 +183,7 @@ class DeployedPair(SmallCluster):
     def undo_all_deployments(self):
         for _ in range(8):
             if self.servers():
-                self.deploy('--back', '--yes')
+                self.deploy('--yes', command='undo')
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
             remains = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']
@@ -208,14 +208,14 @@ class DeployedPair(SmallCluster):
                 (host.home / 'wso2carbon.pid').write_text('1\n')
 
     def start_services(self):
-        """Starts each server as systemd would, with the command in the unit that the bundle's service.sh prints."""
+        """Starts each server as systemd would, with the command in the unit that `node.sh service --print` prints."""
         self.das_setup('bundle', self.plan_file, '--out', self.folder / 'bundles')
         start_counts = {node['id']: self.hosts[node['id']].start_count() for node in self.plan['nodes']}
         for node in start_counts:
             host = self.hosts[node]
             with zipfile.ZipFile(self.folder / f'bundles/{node}.zip') as bundle:
-                (host.root / 'root/service.sh').write_bytes(bundle.read('das-setup/service.sh'))
-            command = re.search('(?m)^ExecStart=(.*)$', host.run(f'sh service.sh --print {DEFAULT_HOME}')).group(1)
+                (host.root / 'root/node.sh').write_bytes(bundle.read('das-setup/node.sh'))
+            command = re.search('(?m)^ExecStart=(.*)$', host.run(f'sh node.sh service --print {DEFAULT_HOME}')).group(1)
             host.run(f'cd /; setsid su -s /bin/sh {SERVER_USER} -c {shlex.quote("exec " + command)} >/dev/null 2>&1 </dev/null &')
         wait_for('all servers start', lambda: all(self.hosts[node].start_count() > count for node, count in start_counts.items()))
 
@@ -251,7 +251,7 @@ class ImportedPair(SmallCluster):
         expect('each server runs as the same user as before', users == {SERVER_USER}, users)
 
     def undo_password_change(self):
-        self.expect_password_change('new password', 'old password', '--back', '--yes')
+        self.expect_password_change('new password', 'old password', command='undo')
 
     def copy_nodes_from_peer(self):
         """One node loses all its files, and one node is added."""
@@ -296,12 +296,12 @@ class ImportedPair(SmallCluster):
             host.run(f'chown -R {SERVER_USER}: {home} && chmod 700 {home} && ln -sfn {home} {SPARK_LINK}')
             host.run(f'cd {home} && setsid su -s /bin/sh {SERVER_USER} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')
 
-    def expect_password_change(self, old, new, *deploy_options):
+    def expect_password_change(self, old, new, command='deploy'):
         expected = [{path: content.replace(old.encode(), new.encode()) for path, content in files.items()} for files in self.configurations()]
         self.database.execute(f"ALTER USER theirs IDENTIFIED BY '{new}'")
         self.password = new
         with self.record_restarts() as restarts:
-            self.deploy(*deploy_options)
+            self.deploy('--yes', command=command)
         expect('both servers stopped before one started', restarts.restarted_together(), restarts)
         expect('only the password has changed in the files', self.configurations() == expected)
         self.expect_running(*PAIR)

@@ -141,7 +141,7 @@ def bundles(plan):
 
 def probe(plan, what, environment=None):
     """The worst status of a probe, and the words for it."""
-    reports = json.loads(das_setup('probe', plan, '--only', what, '--json', '--timeout', 8, ok=(0, 1),
+    reports = json.loads(das_setup('test', plan, '--only', what, '--json', '--timeout', 8, ok=(0, 1),
                                    environment=environment))
     for status in ('failed', 'warned', 'passed'):
         found = [report for report in reports if report['status'] == status]

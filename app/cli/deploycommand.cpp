@@ -1,0 +1,368 @@
+#include "cli/commands.h"
+
+#include "cli/fetchjars.h"
+#include "cli/interruption.h"
+#include "cli/secretsource.h"
+#include "cluster/clusterinspector.h"
+#include "deploy/deployment.h"
+#include "export/ansible.h"
+#include "probe/preparedatabases.h"
+#include "support/text.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr int kStateColumnWidth = 12;
+
+/// Returns true for a node that the plan does not have, and that this run leaves alone.
+bool isLeftAlone(const NodeProgress &node)
+{
+    return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
+}
+
+/// Returns the untranslated word with which the node's line begins, such as "joined".
+QString stateWordOf(const NodeProgress &node)
+{
+    static const QStringList words{u"waiting"_s, u"reached"_s,  u"configured"_s, u"started"_s,
+                                   u"joined"_s,  u"restored"_s, u"removed"_s};
+    if (node.hasFailed)
+        return u"failed"_s;
+    return isLeftAlone(node) ? u"skipped"_s : words[qsizetype(node.step)];
+}
+
+QString progressLineOf(const NodeProgress &node)
+{
+    QString line = stateWordOf(node).leftJustified(kStateColumnWidth) + node.node;
+    const bool showsPlan =
+        node.message.isEmpty() && (node.step <= DeploymentStep::Reached || node.group == 0);
+    if (const QString &text = showsPlan ? node.plannedAction : node.message; !text.isEmpty())
+        line += u"  "_s + text;
+    return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
+}
+
+/// Prints the lines that have changed since the last report.
+std::function<void(const QList<NodeProgress> &)> progressPrinter(const CommandContext &context)
+{
+    return
+        [&context, printed = QHash<QString, QString>()](const QList<NodeProgress> &nodes) mutable {
+            for (const NodeProgress &node : nodes) {
+                const QString line = progressLineOf(node);
+                const bool hasNews = node.step != DeploymentStep::Waiting && !node.hasFailed;
+                if (hasNews && std::exchange(printed[node.node], line) != line)
+                    context.printMessage(line);
+            }
+        };
+}
+
+std::function<StopRequest()> stopRequestOf(const Interruption &interruption,
+                                           const CommandContext &context)
+{
+    return [&interruption, &context, isAnnounced = std::make_shared<std::atomic_bool>()] {
+        if (!interruption.isStopRequested())
+            return StopRequest::None;
+        if (!isAnnounced->exchange(true))
+            context.printMessage(Text::tr("Stopping after the current step. Running servers keep "
+                                          "running. Press Ctrl-C again to stop at once"));
+        return interruption.isRepeated() ? StopRequest::Now : StopRequest::AfterStep;
+    };
+}
+
+SignInQuestions signInQuestionsOf(const CommandContext &context)
+{
+    const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
+        for (const auto &[host, fingerprint] : keys)
+            context.printMessage(u"new key     %1  %2"_s.arg(host, fingerprint));
+        if (context.hasFlag(u"--new-keys"_s) ||
+            context.askYesNo(
+                Text::tr("%n unknown host keys. Trust them?", nullptr, int(keys.size()))))
+            return true;
+        context.printMessage(
+            Text::tr("nothing was changed; use --new-keys to trust unknown host keys"));
+        return false;
+    };
+    const auto askForPassword = [&context](PasswordKind kind, const QString &host) {
+        const QString question = kind == PasswordKind::Ssh ? Text::tr("Password for SSH on %1")
+                                                           : Text::tr("Password for sudo on %1");
+        return promptForPassword(question.arg(host), context).value_or(QString());
+    };
+    return {trustHostKeys, askForPassword};
+}
+
+bool confirmTakeOver(const QString &holder, CommandContext &context)
+{
+    if (context.hasFlag(u"--take-over"_s) ||
+        context.askYesNo(
+            Text::tr("Another deployment has not finished (%1). Continue anyway?").arg(holder)))
+        return true;
+    context.reportError(ExitUsage,
+                        {Text::tr("nothing was changed, because another deployment has not "
+                                  "finished (%1). If it is no longer running, use --take-over")
+                             .arg(holder)});
+    return false;
+}
+
+bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
+{
+    const bool isUndo = kind == DeploymentKind::Undo;
+    if (context.hasFlag(u"--yes"_s) || (!isUndo && review.removedNodeCount == 0))
+        return true;
+    for (const NodeProgress &node : review.nodes) {
+        if (node.step == DeploymentStep::Waiting && !node.plannedAction.isEmpty())
+            context.printMessage(progressLineOf(node));
+    }
+    if (context.askYesNo(
+            isUndo ? Text::tr("Restore the files as they were before the last deployment? Servers "
+                              "that it started stop; all others restart.")
+                   : Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
+                              "original files?",
+                              nullptr, review.removedNodeCount)))
+        return true;
+    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+    return false;
+}
+
+Result<SshAccess> accessOf(const ClusterPlan &plan, const CommandContext &context)
+{
+    ClusterPlan overridden = plan;
+    if (const QString user = context.text(u"--user"_s); !user.isEmpty())
+        overridden.ssh.user = user;
+    if (const QString owner = context.text(u"--owner"_s); !owner.isEmpty())
+        overridden.ssh.owner = owner;
+    return readSshPassword(overridden, context).map([&overridden](const QString &password) {
+        SshAccess access = sshAccessOf(overridden);
+        access.password = password;
+        return access;
+    });
+}
+
+void printResult(const DeploymentResult &result, CommandContext &context)
+{
+    if (context.exitCode != ExitDone) // A question was declined, and the reason is printed.
+        return;
+    if (!result.warning.isEmpty())
+        context.printMessage(result.warning);
+    for (const NodeProgress &node : result.nodes) {
+        context.print(progressLineOf(node));
+        for (const QString &line : context.hasFlag(u"--check"_s) ? node.details : QStringList())
+            context.print(QString(kStateColumnWidth, u' ') + line);
+    }
+    if (result.outcome != DeploymentResult::Outcome::Done)
+        context.exitCode = ExitIssuesFound;
+}
+
+std::optional<ClusterWork> loadDeploymentWork(DeploymentKind kind, CommandContext &context)
+{
+    std::optional<ClusterWork> work = loadValidPlan(context);
+    if (!work)
+        return std::nullopt;
+    if (kind == DeploymentKind::CheckLocally)
+        return work;
+    const Result<QString> ansible = checkRollout(work->plan).and_then(findAnsible);
+    if (!ansible) {
+        context.reportError(ExitUsage, ansible.error());
+        return std::nullopt;
+    }
+    if (kind == DeploymentKind::Undo)
+        return work;
+    if ((!work->source.isEmpty() && !openProductPack(*work, work->source, context)) ||
+        !fetchMissingJars(*work, context) ||
+        (!context.hasFlag(u"--check"_s) && !loadPlanSecrets(*work, false, context)))
+        return std::nullopt;
+    return work;
+}
+
+void runDeployment(DeploymentKind kind, CommandContext &context)
+{
+    const std::optional<ClusterWork> work = loadDeploymentWork(kind, context);
+    if (!work)
+        return;
+    const Result<SshAccess> access = accessOf(work->plan, context);
+    if (!access)
+        return context.reportError(ExitUsage, access.error());
+    const Interruption interruption;
+    const Result<DeploymentResult> result = deploy(
+        *work,
+        {.kind = kind,
+         .access = *access,
+         .settingsFile = context.text(u"--settings"_s),
+         .prepareDatabases = context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
+                                                                  : databasePreparationStep(*work),
+         .signIn = signInQuestionsOf(context),
+         .confirmTakeOver = [&](const QString &holder) { return confirmTakeOver(holder, context); },
+         .confirmChanges =
+             [&](const DeploymentReview &review) { return confirmChanges(review, kind, context); },
+         .reportProgress = progressPrinter(context),
+         .stopRequest = stopRequestOf(interruption, context)});
+    if (!result)
+        return context.reportError(result.error());
+    printResult(*result, context);
+}
+
+/// Reports the first of `options` that was given, because it does not apply with `other`.
+bool rejectOptions(const QStringList &options, const QString &other, CommandContext &context)
+{
+    for (const QString &option : options) {
+        if (!context.text(option).isEmpty()) {
+            context.reportError(ExitUsage,
+                                {Text::tr("%1 cannot be used with %2").arg(option, other)});
+            return true;
+        }
+    }
+    return false;
+}
+
+void runDeploy(CommandContext &context)
+{
+    if (context.hasFlag(u"--local"_s)) {
+        if (rejectOptions({u"--dry-run"_s, u"--user"_s, u"--owner"_s, u"--fetch-jars"_s},
+                          u"--local"_s, context))
+            return;
+        if (!context.hasFlag(u"--check"_s))
+            applyCommand().run(context);
+        else if (!rejectOptions({u"--node"_s}, u"--check"_s, context))
+            runDeployment(DeploymentKind::CheckLocally, context);
+    } else if (!context.text(u"--node"_s).isEmpty()) {
+        context.reportError(ExitUsage, {Text::tr("--node can only be used with --local")});
+    } else if (context.hasFlag(u"--check"_s)) {
+        runDeployment(DeploymentKind::Check, context);
+    } else if (context.hasFlag(u"--back"_s)) {
+        if (!rejectOptions({u"--dry-run"_s}, u"--back"_s, context))
+            runDeployment(DeploymentKind::Undo, context);
+    } else {
+        runDeployment(context.hasFlag(u"--dry-run"_s) ? DeploymentKind::DryRun
+                                                      : DeploymentKind::Deploy,
+                      context);
+    }
+}
+
+void runUndo(CommandContext &context)
+{
+    QStringList folders = context.optionValues(u"PLAN"_s);
+    const bool isPlan = folders.size() == 1 && QFileInfo(folders.first()).isFile();
+    if (isPlan && !context.hasFlag(u"--local"_s)) {
+        if (!rejectOptions({u"--list"_s, u"--force"_s, u"--remove-restored"_s, u"--json"_s},
+                           u"SSH"_s, context))
+            runDeployment(DeploymentKind::Undo, context);
+        return;
+    }
+    if (isPlan) {
+        const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+        if (!work)
+            return;
+        folders.clear();
+        for (const NodePlan &node : work->plan.nodes)
+            folders.append(node.home);
+        folders.removeDuplicates();
+    }
+    context.arguments[u"HOME"_s] = folders;
+    restoreCommand().run(context);
+}
+
+CommandOption localOption()
+{
+    return {u"--local"_s, OptionKind::Flag,
+            Text::tr("Uses the installation folders on this computer instead of SSH")};
+}
+
+/// Returns the options that deploying and undoing over SSH have in common.
+QList<CommandOption> sshOptions()
+{
+    return {
+        {u"--take-over"_s, OptionKind::Flag,
+         Text::tr("Takes over the nodes from another deployment that has not finished")},
+        {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")},
+        {u"--user"_s, OptionKind::Text,
+         Text::tr("The SSH user. Default: from the plan, or from your SSH configuration"),
+         u"NAME"_s, Completion::user()},
+        {u"--owner"_s, OptionKind::Text,
+         Text::tr("The user that owns the installation folders and runs the servers. Requires "
+                  "sudo. Default: the owner of each folder, who must be the SSH user unless "
+                  "that is root"),
+         u"NAME"_s, Completion::user()},
+        trustNewHostKeysOption(),
+        settingsOption(),
+        secretsOption()};
+}
+
+} // namespace
+
+CommandOption trustNewHostKeysOption()
+{
+    return {u"--new-keys"_s, OptionKind::Flag,
+            Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
+}
+
+CommandOption settingsOption()
+{
+    return {u"--settings"_s, OptionKind::Text,
+            Text::tr("Settings for the hosts, as in settings.yml of `das-setup ansible`"),
+            u"FILE"_s, Completion::file(u"yml"_s)};
+}
+
+Command deployCommand()
+{
+    const QList<CommandOption> options{
+        planOption(),
+        localOption(),
+        {u"--node"_s, OptionKind::Text, Text::tr("With --local: only this node"), u"ID"_s,
+         Completion::node()},
+        {u"--check"_s, OptionKind::Flag,
+         Text::tr("Checks the nodes only: Java, disk space, clock, host names, ports, limits and "
+                  "connections")},
+        {u"--dry-run"_s, OptionKind::Flag,
+         Text::tr("Shows what would be done on each node, and changes nothing")},
+        {u"--yes"_s, OptionKind::Flag,
+         Text::tr("Removes nodes without asking. With --local: deploys even if a server runs")},
+        fetchJarsOption()};
+    return {u"deploy"_s,
+            Text::tr("Deploys the plan over SSH, or to folders on this computer"),
+            Text::tr("It checks all nodes first, and configures all of them or none. Missing "
+                     "databases and tables are created. Running servers restart one after another, "
+                     "and only if their files changed. Ctrl-C stops after the current step; the "
+                     "same command resumes from there. Exit code 1: a node failed."),
+            {u"das-setup deploy orders.dasplan --user admin --owner wso2 --check"_s,
+             u"das-setup deploy orders.dasplan --user admin --owner wso2"_s,
+             u"das-setup deploy orders.dasplan --local"_s},
+            options + sshOptions(),
+            runDeploy};
+}
+
+Command undoCommand()
+{
+    const QList<CommandOption> options{
+        {u"PLAN"_s,
+         OptionKind::PositionalList,
+         Text::tr("The plan file, or installation folders on this computer"),
+         {},
+         Completion::file(u"dasplan"_s)},
+        localOption(),
+        {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")}};
+    return {u"undo"_s,
+            Text::tr("Undoes the last deployment"),
+            Text::tr("Run it again to undo the deployment before. If files were edited since, it "
+                     "changes nothing. The options --list, --force and --remove-restored are for "
+                     "folders on this computer. Exit code 1: a node failed, or files were edited."),
+            {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
+             u"das-setup undo orders.dasplan --local"_s,
+             u"das-setup undo /srv/receiver1/das --list"_s},
+            options + restoreCommand().options.sliced(1) + sshOptions(),
+            runUndo};
+}
+
+Command rolloutCommand()
+{
+    Command command = deployCommand();
+    command.name = u"rollout"_s;
+    command.options.append(
+        {u"--back"_s, OptionKind::Flag,
+         Text::tr("Restores the files as they were before the last deployment")});
+    command.isHidden = true;
+    return command;
+}
+
+} // namespace das
