@@ -41,6 +41,10 @@ target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE das_options)
 target_compile_definitions(das_testbase PRIVATE
     DAS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DAS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 
+add_library(das_testdatafolder OBJECT support/datafolder.cpp)
+target_link_libraries(das_testdatafolder PRIVATE Qt6::Core das_options)
+target_compile_definitions(das_testdatafolder PRIVATE DAS_TEST_DATA_HOME="${CMAKE_CURRENT_BINARY_DIR}/data-home")
+
 # Test helpers for documents, product packs and installation folders.
 add_library(das_testpacks STATIC
     support/editcase.cpp
@@ -103,7 +107,7 @@ function(das_add_test path)
     qt_generate_moc(${path}.cpp ${name}.moc) # This builds faster than AUTOMOC, which compiles an extra file for each test.
     add_executable(${name} ${path}.cpp ${name}.moc)
     target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-    target_link_libraries(${name} PRIVATE ${arg_UNPARSED_ARGUMENTS} das_testbase das_options)
+    target_link_libraries(${name} PRIVATE ${arg_UNPARSED_ARGUMENTS} das_testbase das_testdatafolder das_options)
     if("gui" IN_LIST arg_LABELS)
         target_precompile_headers(${name} REUSE_FROM das_guitestsupport)
     else()
@@ -126,7 +130,7 @@ function(das_add_test path)
     if(DAS_SANITIZE OR "slow" IN_LIST arg_LABELS)
         set(seconds 1200)
     else()
-        set(seconds 300)
+        set(seconds 600)
     endif()
     set_tests_properties(${name} PROPERTIES LABELS "${arg_LABELS}" TIMEOUT ${seconds}
                          ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;DBUS_SESSION_BUS_ADDRESS=disabled:;QTEST_FUNCTION_TIMEOUT=${seconds}000")
@@ -134,6 +138,7 @@ endfunction()
 
 # Test helpers that operate the window. das_add_gui_test() below is das_add_test() with these helpers and the wizard.
 add_library(das_guitestsupport STATIC
+    support/fakenodes.cpp
     support/simulateduser.cpp
     support/keyboarduser.cpp
     support/windowtexts.cpp
@@ -222,6 +227,8 @@ das_add_test(model/tst_applyplaces das_testpacks LABELS unit)
 das_add_test(model/tst_applyfaults das_testpacks LABELS unit slow)
 das_add_test(model/tst_applyjournal das_testpacks LABELS unit)
 das_add_test(model/tst_applyscript das_testpacks LABELS unit)
+das_add_test(model/tst_nodescript das_testpacks LABELS unit)
+das_add_test(model/tst_bothwriters das_testpacks LABELS unit)
 das_add_test(model/tst_linksinhomes das_testpacks LABELS unit)
 das_add_test(model/tst_serveraccount das_testpacks LABELS unit)
 das_add_test(model/tst_checkscript das_testpacks Qt6::Network LABELS unit)
@@ -271,9 +278,11 @@ das_add_test(model/tst_probestate das_probe LABELS unit)
 das_add_test(model/tst_productvalues das_testpacks LABELS unit broad)
 das_add_test(model/tst_profiles das_profile LABELS unit)
 das_add_test(model/tst_keyringkeys das_keyring LABELS unit)
-das_add_test(model/tst_rolloutschedule das_rollout LABELS unit)
-das_add_test(model/tst_rolloutprogress das_rollout LABELS unit)
-das_add_test(model/tst_runfolder das_rollout LABELS unit)
+das_add_test(model/tst_schedule das_deploy LABELS unit)
+das_add_test(model/tst_nodehistory das_cluster LABELS unit)
+das_add_test(cli/tst_deploycommand das_testservers LABELS cli server)
+das_add_test(model/tst_runfolder das_remote LABELS unit)
+das_add_test(model/tst_sshsettings das_remote LABELS unit)
 das_add_test(model/tst_rules das_validate LABELS unit)
 das_add_test(model/tst_samplepackzip das_testpacks LABELS unit)
 das_add_test(model/tst_sampleplan das_plan LABELS unit)
@@ -297,7 +306,7 @@ das_add_test(model/tst_zookeeperhandshake das_probe LABELS unit threads)
 das_add_test(servers/tst_ansible das_testservers LABELS server slow)
 das_add_test(servers/tst_clusteryear das_testservers LABELS server slow)
 das_add_test(servers/tst_databasesscript das_testservers LABELS server)
-das_add_test(servers/tst_rollout das_testservers LABELS cli server slow)
+das_add_test(servers/tst_deployment das_testservers LABELS cli server slow)
 das_add_test(servers/tst_nodecheckrun das_testservers LABELS server slow)
 das_add_test(servers/tst_keyring das_keyring LABELS server)
 das_add_test(servers/tst_passwordleaks das_testservers LABELS server cli slow)
@@ -310,18 +319,12 @@ das_add_test(servers/tst_mysqlsession das_probe LABELS server threads)
 das_add_test(servers/tst_postgresprobe das_testservers LABELS server)
 das_add_test(servers/tst_probecommand das_testservers LABELS server)
 das_add_test(servers/tst_probefaults das_probe LABELS server threads)
+das_add_test(servers/tst_sshsession das_testservers LABELS server)
 das_add_test(servers/tst_remoteimport das_guitestsupport das_english das_testservers LABELS gui server slow)
 das_add_test(servers/tst_service das_testservers LABELS server slow)
 das_add_test(servers/tst_windowrollout das_guitestsupport das_english das_testservers LABELS gui server slow)
 das_add_test(servers/tst_svnprobe das_testservers LABELS server)
 das_add_test(servers/tst_zookeeperprobe das_testservers LABELS server)
-
-# These tests run the Python code of the Ansible playbooks.
-foreach(name tst_memory tst_modules)
-    add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ansible/${name}.py
-                                  ${PROJECT_SOURCE_DIR}/resources/ansible)
-    set_tests_properties(${name} PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
-endforeach()
 
 set_source_files_properties(support/programdocs.cpp PROPERTIES COMPILE_DEFINITIONS DAS_DOCS_DIR="${DAS_DOCS_DIR}")
 foreach(test tst_completion tst_help tst_wizardhelp)

@@ -377,7 +377,7 @@ private slots:
         QCOMPARE(second.exitCode, 0);
         QCOMPARE(second.out.count("there    "), 11);
 
-        const QStringList arguments{u"probe"_s, file.fileName(), u"--only"_s, u"mysql"_s,
+        const QStringList arguments{u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s,
                                     u"--json"_s};
         const test::CliRun healthy = test::runCliCommand(arguments);
         QVERIFY2(healthy.exitCode == 0, healthy.out.constData());

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 /// What das-setup learns from a node before anything is written there: the host's key, and whether
-/// the node is ready, as its own check.sh sees it. The node is this machine.
+/// the node is ready, as node.sh sees it. The node is this machine.
 class TestNodeCheckRun : public QObject {
     Q_OBJECT
 
@@ -28,7 +28,7 @@ class TestNodeCheckRun : public QObject {
 
     test::CliRun look(const QStringList &more = {}) const
     {
-        return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
+        return test::runCliCommand(QStringList{u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s),
                                                u"--check"_s, u"--settings"_s,
                                                m_cluster.path(u"settings.yml"_s)} +
                                    more);
@@ -76,7 +76,7 @@ private slots:
     {
         const test::CliRun unasked = look();
         QVERIFY2(unasked.exitCode == ExitIssuesFound, unasked.err.constData());
-        QVERIFY2(unasked.err.contains("new key     receiver1  SHA256:"), unasked.err.constData());
+        QVERIFY2(unasked.err.contains("new key     10.0.0.1  SHA256:"), unasked.err.constData());
         QVERIFY(!QFile::exists(m_cluster.path(u"known"_s)));
         const test::CliRun trusted = look({u"--new-keys"_s});
         QVERIFY2(trusted.out.contains("receiver1"), trusted.err.constData());
@@ -89,13 +89,13 @@ private slots:
         const test::CliRun lacking = look();
         QCOMPARE(lacking.exitCode, int(ExitIssuesFound));
         const QByteArray port = QByteArray::number(m_cluster.plan.connection().port);
-        QVERIFY2(
-            lacking.out.contains("failed      receiver1  127.0.0.1:" + port + " refuses (MySQL)"),
-            (lacking.out + lacking.err).constData());
+        QVERIFY2(lacking.out.contains("failed      receiver1  127.0.0.1:" + port +
+                                      " refuses connections (MySQL)"),
+                 (lacking.out + lacking.err).constData());
         QVERIFY(m_database.listen(QHostAddress::LocalHost, quint16(port.toInt())));
         const test::CliRun ready = look();
         QVERIFY2(ready.exitCode == ExitDone, (ready.out + ready.err).constData());
-        QVERIFY2(ready.out.contains("Java 8, "), ready.out.constData());
+        QVERIFY2(ready.out.contains("Java 1.8."), ready.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
@@ -109,7 +109,7 @@ private slots:
         writeSettings();
         const test::CliRun refused = look({u"--new-keys"_s});
         QCOMPARE(refused.exitCode, int(ExitIssuesFound));
-        QVERIFY2(refused.out.contains("Its host key has changed"), refused.out.constData());
+        QVERIFY2(refused.out.contains("The host key has changed"), refused.out.constData());
         QCOMPARE(readFile(m_cluster.path(u"known"_s)).value(), known);
     }
 };

@@ -44,7 +44,7 @@ class TestPasswordLeaks : public QObject {
 private slots:
     void initTestCase();
     void verbs_without_passwords_leak_nothing();
-    void rollout_leaks_no_password();
+    void deploy_leaks_no_password();
     void probe_leaks_no_password();
     void databases_verb_leaks_no_password();
     void diff_bundle_and_apply_leak_no_password_data();
@@ -130,21 +130,22 @@ void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
     QCOMPARE(run({u"verify"_s, plan()}).exitCode, 3); // nothing has run
 }
 
-void TestPasswordLeaks::rollout_leaks_no_password()
+void TestPasswordLeaks::deploy_leaks_no_password()
 {
-    // What Ansible's own processes do is not ours; this one reaches no host.
+    // These stand-ins for Ansible and ssh reach no host.
     const QString programs = m_scene.inputPath(u"programs"_s);
     QVERIFY(QDir().mkpath(programs));
-    const QString ansible = programs + u"/ansible-playbook"_s;
-    QVERIFY_OK(writeFile(ansible, "#!/bin/sh\nexit 4\n", kPublicFileMode));
-    QVERIFY(QFile::setPermissions(ansible, QFile::ReadOwner | QFile::ExeOwner));
-    const TracedRun refused = run({u"rollout"_s, plan()}, File);
+    for (const QString &program : {programs + u"/ansible-playbook"_s, programs + u"/ssh"_s}) {
+        QVERIFY_OK(writeFile(program, "#!/bin/sh\nexit 255\n", kPublicFileMode));
+        QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
+    }
+    const TracedRun refused = run({u"deploy"_s, plan()}, File);
     QVERIFY2(refused.exitCode == 1 || refused.exitCode == 3, refused.err.constData());
 }
 
 void TestPasswordLeaks::probe_leaks_no_password()
 {
-    const QStringList good{u"probe"_s, servers(), u"--only"_s, u"mysql,svn"_s};
+    const QStringList good{u"test"_s, servers(), u"--only"_s, u"mysql,svn"_s};
     const TracedRun passed = run(good, File);
     QVERIFY2(passed.out.contains("passed"), passed.err.constData());
     run(good + QStringList{u"--json"_s}, Environment);
@@ -157,7 +158,7 @@ void TestPasswordLeaks::probe_leaks_no_password()
     unreachable.connection().port = 1;
     unreachable.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
     QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(unreachable), kPublicFileMode));
-    QCOMPARE(run({u"probe"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"mysql,svn"_s}, Environment)
+    QCOMPARE(run({u"test"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"mysql,svn"_s}, Environment)
                  .exitCode,
              1);
 }
@@ -217,7 +218,7 @@ void TestPasswordLeaks::password_change_and_restore_leak_no_password()
         run({u"diff"_s, plan(), u"--sides"_s}, File, PasswordLeakChecker::kNewPasswords).exitCode,
         1);
     QCOMPARE(run({u"diff"_s, plan()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
-    QCOMPARE(run({u"restore"_s, home}).exitCode, 1);
+    QCOMPARE(run({u"undo"_s, home}).exitCode, 1);
     QCOMPARE(run({u"restore"_s, home, u"--force"_s}).exitCode, 0);
 }
 

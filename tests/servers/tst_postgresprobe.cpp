@@ -396,8 +396,8 @@ private slots:
             test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
         QVERIFY2(created.exitCode == 0, created.err.constData());
         QVERIFY(created.out.contains("created  metrics\n"));
-        const test::CliRun healthy = test::runCliCommand(
-            {u"probe"_s, file.fileName(), u"--only"_s, u"mysql"_s, u"--json"_s});
+        const test::CliRun healthy =
+            test::runCliCommand({u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s, u"--json"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         QVERIFY2(healthy.exitCode == 0, healthy.out.constData());
         QCOMPARE(QJsonDocument::fromJson(healthy.out).array().size(), 9);

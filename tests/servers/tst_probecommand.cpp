@@ -45,7 +45,7 @@ QStringList checksThat(const QByteArray &json, const QString &status)
 
 } // namespace
 
-/// `das-setup probe` against every server that a cluster needs.
+/// `das-setup test` against every server that a cluster needs.
 class TestProbeCommand : public QObject {
     Q_OBJECT
 
@@ -213,7 +213,7 @@ private slots:
         const Result<QString> pack = writeSamplePack(m_folder.path());
         QVERIFY_OK(pack);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        const RolloutPreparation prepare =
+        const DatabasePreparation prepare =
             databasePreparationStep({m_plan, {}, *pack, profileById(m_plan.product)});
         QVERIFY_ERROR(prepare([] { return false; }),
                       u"An administrator must create the databases of SQL Server"_s);
@@ -245,7 +245,7 @@ private:
         const QString file = m_folder.filePath(u"cluster.dasplan"_s);
         if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             return {};
-        return runCliCommand(QStringList{u"probe"_s, file} + options);
+        return runCliCommand(QStringList{u"test"_s, file} + options);
     }
     CliRun databases(const QStringList &options)
     {

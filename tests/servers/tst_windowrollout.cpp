@@ -1,6 +1,7 @@
 #include "page/dialogs.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "support/fileio.h"
 #include "support/keyboarduser.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
@@ -91,6 +92,10 @@ class TestWindowRollout : public QObject {
             const QString pack = home + u'/' + packs.product;
             QVERIFY(QDir().mkpath(QFileInfo(pack).path()));
             QVERIFY(QDir().rename(packs.node(node.id)->home, pack));
+            const QString drivers = pack + u"/repository/components/lib"_s;
+            QVERIFY(QDir().mkpath(drivers));
+            QVERIFY(writeFile(drivers + u"/mysql-connector-java-5.1.49.jar"_s, "driver",
+                              kPublicFileMode));
             QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
             test::SshServer &computer = m_computers.emplace_back();
             QVERIFY2(computer.start(key + u".pub"_s, {node.ip, home, m_java.home()}),

@@ -49,6 +49,8 @@ void SshCluster::start(const QStringList &nodes)
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
     QDir(m_folder.path()).mkpath(u"links"_s);
+    createFile(u"mysql-connector-java-5.1.49.jar"_s, "A deployment requires a JDBC driver.");
+    plan.connection().driverJar = path(u"mysql-connector-java-5.1.49.jar"_s);
     if (!nodes.isEmpty())
         plan.nodes.removeIf([&](const NodePlan &node) { return !nodes.contains(node.id); });
     createFile(u"cluster.dasplan"_s, planToJson(plan));

@@ -34,9 +34,9 @@ QList<DeployRow> AnsibleTarget::rows() const
             {.name = u"inventory.yml"_s},
             {.name = u"site.yml"_s},
             {.name = u"rollback.yml"_s},
-            {.name = u"group_vars/"_s, .files = 3},
+            {.name = u"group_vars/"_s, .files = 4},
             {.name = u"host_vars/"_s, .files = count()},
-            {.name = u"bundles/"_s, .files = qsizetype(3) * count() + 1},
+            {.name = u"bundles/"_s, .files = qsizetype(2) * count()},
             {.name = u"cluster/"_s, .files = changes().preview().clusterFiles}};
 }
 

@@ -98,6 +98,7 @@ void BackupsTarget::readAnew()
 {
     if (isWorking())
         return;
+    m_isReading = true;
     m_watcher.setFuture(QtConcurrent::run(findBackups, plan()));
     refresh();
     emit changed();
@@ -114,7 +115,7 @@ void BackupsTarget::refresh()
 
 QString BackupsTarget::reasonNotReady() const
 {
-    if (m_watcher.isRunning())
+    if (m_isReading)
         return tr("Reading the backups");
     if (m_found.problem)
         return tr("Cannot read the backups");
@@ -236,6 +237,7 @@ void BackupsTarget::restore()
 void BackupsTarget::adopt(const FoundBackups &found)
 {
     m_found = found;
+    m_isReading = false;
     QSignalBlocker blocker(this); // outdated() would hide the result of the last restore.
     m_model->setRows(found.homes);
     blocker.unblock();

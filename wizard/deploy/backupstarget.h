@@ -56,6 +56,8 @@ private:
     QPushButton *m_showChanges;
     QPushButton *m_restore;
     QFutureWatcher<FoundBackups> m_watcher;
+    /// True until the result of m_watcher has been adopted, which is after its thread has finished.
+    bool m_isReading = false;
     FoundBackups m_found;
 };
 

@@ -112,7 +112,8 @@ QString DeployPage::reasonNotReady() const
 QString DeployPage::helpText() const
 {
     return tr("Over SSH, Ansible on this computer configures all nodes or none, then starts them "
-              "in order. It signs in with your SSH keys. You can stop and resume at any time.") +
+              "in order. It signs in with your SSH key or password. You can stop and resume at any "
+              "time.") +
            u"\n\n"_s +
            tr("On this computer, DAS Setup changes the installation folders directly and keeps a "
               "backup. Either all nodes change or none. A node bundle is a zip with the changed "
@@ -124,6 +125,17 @@ QString DeployPage::helpText() const
 void DeployPage::focusConnectionTestButton()
 {
     emit stepRequested(u"topology"_s); // where all of them can be tested
+}
+
+bool DeployPage::focusField(const QString &planKey)
+{
+    QWidget *field = m_rollout->fields()->fieldFor(planKey);
+    if (field == nullptr || m_phase == DeployPhase::Writing)
+        return false;
+    m_tabs->setCurrentIndex(0);
+    m_ways->choose(m_rollout);
+    field->setFocus();
+    return true;
 }
 
 bool DeployPage::blocksNavigation() const

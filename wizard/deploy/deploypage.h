@@ -32,6 +32,7 @@ public:
     QString reasonNotReady() const override;
     QString helpText() const override;
     void focusConnectionTestButton() override;
+    bool focusField(const QString &planKey) override;
     bool blocksNavigation() const override;
     /// Next does the deed first; once it is done it goes on. On the Backups tab it only leads to
     /// the Deploy tab.

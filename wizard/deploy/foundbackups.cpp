@@ -1,7 +1,7 @@
 #include "deploy/foundbackups.h"
 
 #include "apply/restorehomes.h"
-#include "rollout/rolloutrecords.h"
+#include "deploy/deploymentrecords.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -36,7 +36,7 @@ BackupHome homeOf(const NodePlan &node, const QList<RestoredFile> &files)
     return home;
 }
 
-FoundBackups backupsOf(const RolloutRecord &record)
+FoundBackups backupsOf(const DeploymentRecord &record)
 {
     FoundBackups found;
     found.moment = momentText(record.time.toLocalTime());
@@ -92,7 +92,7 @@ FoundBackups findBackups(const ClusterPlan &plan)
     }
     // A deployment over SSH to this computer also leaves local backups. They are older than its
     // record, which is written at the end.
-    const QList<RolloutRecord> records = rolloutRecords(plan);
+    const QList<DeploymentRecord> records = deploymentRecords(plan);
     if (!records.isEmpty() && (local->sets.isEmpty() || records.first().time >= local->time))
         return backupsOf(records.first());
     return backupsOf(*local, plan);

@@ -10,8 +10,8 @@ namespace das {
 
 class HomeRestore;
 
-/// The homes of the plan that are on this machine, as `das-setup apply` writes them. What is
-/// written is what was read for the table: a file that changes in between is refused.
+/// The homes of the plan that are on this machine, as `das-setup deploy --local` writes them. What
+/// is written is what was read for the table: a file that changes in between is refused.
 class HomesTarget : public DeployTarget {
     Q_OBJECT
 

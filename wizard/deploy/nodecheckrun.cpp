@@ -10,12 +10,12 @@ namespace {
 
 bool isNotReached(const NodeProgress &node)
 {
-    return node.hasFailed && node.step == RolloutStep::Waiting;
+    return node.hasFailed && node.step == DeploymentStep::Waiting;
 }
 
 bool isNotReady(const NodeProgress &node)
 {
-    return node.hasFailed && node.step == RolloutStep::Reached;
+    return node.hasFailed && node.step == DeploymentStep::Reached;
 }
 
 } // namespace
@@ -25,7 +25,7 @@ NodeCheckRun::NodeCheckRun(QObject *parent) : QObject(parent)
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (m_watcher.isCanceled())
             return;
-        const Result<RolloutEnd> end = m_watcher.result();
+        const Result<DeploymentResult> end = m_watcher.result();
         m_failure = end ? QString() : end.error().text();
         if (end)
             m_nodes = end->nodes;
@@ -36,30 +36,41 @@ NodeCheckRun::NodeCheckRun(QObject *parent) : QObject(parent)
 NodeCheckRun::~NodeCheckRun()
 {
     m_watcher.cancel();
-    m_watcher.waitForFinished(); // it ends with the step under way
+    m_watcher.waitForFinished();
 }
 
-void NodeCheckRun::follow(const ClusterWork &work, RolloutAccess access)
+void NodeCheckRun::follow(const ClusterWork &work, const SshAccess &access)
 {
     if (m_plan != work.plan)
         m_leftOut.clear();
-    access.acceptedKeys = m_acceptedKeys;
-    access.leftOut = m_leftOut;
     if (!m_isAsked && m_access == access && m_plan == work.plan)
         return;
     m_access = access;
     m_plan = work.plan;
     m_failure.clear();
-    m_nodes = RolloutProgress(work.plan).nodes();
+    m_nodes = initialProgress(work.plan);
     m_watcher.cancel(); // an earlier one
     m_isBegun = std::exchange(m_isAsked, false);
     if (!m_isBegun)
         return;
-    m_watcher.setFuture(QtConcurrent::run([work, access](QPromise<Result<RolloutEnd>> &promise) {
-        promise.addResult(
-            rollout(work, RolloutKind::Look, access,
-                    [&promise](const QList<NodeProgress> &) { return !promise.isCanceled(); }));
+    m_watcher.setFuture(QtConcurrent::run([work, base = optionsFor(DeploymentKind::Check, access)](
+                                              QPromise<Result<DeploymentResult>> &promise) {
+        DeploymentOptions options = base;
+        options.stopRequest = [&promise] {
+            return promise.isCanceled() ? StopRequest::Now : StopRequest::None;
+        };
+        promise.addResult(deploy(work, options));
     }));
+}
+
+DeploymentOptions NodeCheckRun::optionsFor(DeploymentKind kind, const SshAccess &access) const
+{
+    DeploymentOptions options{.kind = kind, .access = access, .skippedNodes = m_leftOut};
+    options.signIn.trustHostKeys = [accepted = m_acceptedKeys](const QList<HostKey> &keys) {
+        return std::ranges::all_of(
+            keys, [&accepted](const HostKey &key) { return accepted.contains(key.fingerprint); });
+    };
+    return options;
 }
 
 QString NodeCheckRun::reasonNotReady() const
@@ -99,7 +110,8 @@ DeployMessage NodeCheckRun::message() const
         return {u"error"_s, tr("The nodes could not be checked"), m_failure, tr("Chec&k again")};
     if (hasNewKeys())
         return {u"hint"_s,
-                tr("%n unknown host keys", nullptr, int(std::ranges::count_if(m_nodes, isNewHost))),
+                tr("%n unknown host keys", nullptr,
+                   int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
     if (const int count = countNotReached(); count > 0)
         return {u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
@@ -144,7 +156,7 @@ void NodeCheckRun::leaveOut()
 void NodeCheckRun::acceptKeys()
 {
     for (const NodeProgress &node : std::as_const(m_nodes))
-        m_acceptedKeys.append(node.newKey);
+        m_acceptedKeys.append(node.newHostKey);
     m_acceptedKeys.removeAll(QString());
     m_isAsked = true;
 }

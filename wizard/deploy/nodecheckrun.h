@@ -1,7 +1,7 @@
 #pragma once
 
+#include "deploy/deployment.h"
 #include "deploy/deploytarget.h"
-#include "rollout/rollout.h"
 
 #include <QFutureWatcher>
 
@@ -21,7 +21,7 @@ public:
 
     /// Drops what was seen of another plan or access. Connects only if the user has asked for it
     /// since the last call: a failed sign-in can raise an alarm.
-    void follow(const ClusterWork &work, RolloutAccess access);
+    void follow(const ClusterWork &work, const SshAccess &access);
     /// What was seen is out of date.
     void forget();
     /// The next follow() looks at all nodes.
@@ -40,8 +40,10 @@ public:
     const QStringList &leftOut() const { return m_leftOut; }
     /// Trusts the hosts that SSH does not know yet; the next follow() looks again.
     void acceptKeys();
-    bool hasNewKeys() const { return std::ranges::any_of(m_nodes, isNewHost); }
-    const QStringList &acceptedKeys() const { return m_acceptedKeys; }
+    bool hasNewKeys() const { return std::ranges::any_of(m_nodes, &NodeProgress::hasNewHostKey); }
+    /// Returns options with the user's decisions so far: the trusted host keys and the skipped
+    /// nodes. Any other host key is declined, and appears in NodeProgress::newHostKey.
+    DeploymentOptions optionsFor(DeploymentKind kind, const SshAccess &access) const;
 
 signals:
     void changed();
@@ -51,14 +53,14 @@ private:
     DeployMessage allReady() const;
 
     ClusterPlan m_plan;
-    std::optional<RolloutAccess> m_access;
+    std::optional<SshAccess> m_access;
     QList<NodeProgress> m_nodes;
     QStringList m_acceptedKeys;
     QStringList m_leftOut;
     bool m_isAsked = false;
     bool m_isBegun = false; ///< for m_plan and m_access
     QString m_failure;      ///< why it could not look
-    QFutureWatcher<Result<RolloutEnd>> m_watcher;
+    QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 
 } // namespace das

@@ -6,70 +6,162 @@
 
 #include <QCheckBox>
 #include <QGridLayout>
+#include <QLabel>
 #include <QLineEdit>
+#include <QRegularExpressionValidator>
 
 namespace das {
 
-RolloutFields::RolloutFields(const RolloutAccess &last)
+namespace {
+
+const QString kSshPortKey = u"ssh/port"_s;
+
+/// Returns the text settings of the `ssh` key by plan key.
+QMap<QString, QString SshPlan::*> sshTextSettings()
+{
+    return {{u"ssh/user"_s, &SshPlan::user},
+            {u"ssh/keyFile"_s, &SshPlan::keyFile},
+            {u"ssh/jumpHost"_s, &SshPlan::jumpHost},
+            {u"ssh/owner"_s, &SshPlan::owner}};
+}
+
+} // namespace
+
+struct RolloutFields::Field {
+    QString planKey; ///< Empty if the value is not part of the plan.
+    QString objectName;
+    QString label;
+    QString placeholder;
+    QString help;
+    int columnSpan = 1;
+};
+
+RolloutFields::RolloutFields(PlanSession &session) : m_session(session)
 {
     QGridLayout *grid = DeployTarget::newFieldGrid(this);
-    const auto add = [&](int row, const QString &label, const QString &name, const QString &shown,
-                         const QString &help) {
-        auto *edit = new QLineEdit;
-        edit->setObjectName(name);
-        edit->setPlaceholderText(shown);
-        edit->setMaximumWidth(Grid(this).chars(36));
-        setHelp(*edit, help);
-        DeployTarget::addField(grid, row, label, edit);
-        return edit;
-    };
-    m_user = add(0, RolloutTarget::tr("SSH us&er"), u"rolloutUserEdit"_s,
-                 RolloutTarget::tr("from your SSH configuration"),
-                 RolloutTarget::tr("The user on the nodes who signs in with your SSH key. Leave it "
-                                   "empty to use your SSH configuration."));
-    m_owner =
-        add(1, RolloutTarget::tr("Run ser&vers as"), u"rolloutOwnerEdit"_s,
-            RolloutTarget::tr("owner of the folder"),
-            RolloutTarget::tr(
-                "The user who owns the installation folders and runs the "
-                "servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user "
-                "owns the folders or is root: each server then runs as the owner of its folder."));
-    m_sudoPassword = add(2, RolloutTarget::tr("Pass&word for sudo"), u"rolloutSudoEdit"_s,
-                         RolloutTarget::tr("not required"),
-                         RolloutTarget::tr("The sudo password on the nodes. It is not saved."));
-    m_sudoPassword->setEchoMode(QLineEdit::Password);
-    m_makesDatabases = new QCheckBox(RolloutTarget::tr("Create databases and ta&bles"));
+    grid->setColumnStretch(1, 3);
+    grid->setColumnStretch(3, 2);
+    addSignInFields();
+    addRouteFields();
+    addServerFields();
+    connect(&session, &PlanSession::planChanged, this, &RolloutFields::load);
+    load();
+}
+
+QLineEdit *RolloutFields::addEdit(int row, int column, const Field &field)
+{
+    auto *edit = new QLineEdit;
+    edit->setObjectName(field.objectName);
+    edit->setPlaceholderText(field.placeholder);
+    if (column == 0)
+        edit->setMaximumWidth(Grid(this).chars(36)); // This is the width of the passwords below.
+    setHelp(*edit, field.help);
+    auto *label = new QLabel(field.label);
+    label->setBuddy(edit);
+    auto *grid = qobject_cast<QGridLayout *>(layout());
+    grid->addWidget(label, row, column);
+    grid->addWidget(edit, row, column + 1, 1, field.columnSpan);
+    if (!field.planKey.isEmpty()) {
+        m_edits.insert(field.planKey, edit);
+        connect(edit, &QLineEdit::textEdited, this, [this, key = field.planKey] { store(key); });
+        connect(edit, &QLineEdit::editingFinished, &m_session, &PlanSession::endUndoMerging);
+    }
+    return edit;
+}
+
+void RolloutFields::addSignInFields()
+{
+    const QString byDefault = RolloutTarget::tr("from your SSH configuration");
+    addEdit(0, 0,
+            {u"ssh/user"_s, u"rolloutUserEdit"_s, RolloutTarget::tr("SSH us&er"), byDefault,
+             RolloutTarget::tr("The user who signs in to the hosts. Leave it empty to use your SSH "
+                               "configuration.")});
+    addEdit(0, 2,
+            {u"ssh/keyFile"_s, u"rolloutKeyFileEdit"_s, RolloutTarget::tr("Key &file"), byDefault,
+             RolloutTarget::tr("The path of your private SSH key. It may be relative to the plan "
+                               "file. Leave it empty to use your SSH agent and configuration."),
+             3});
+    QLineEdit *password = addEdit(
+        1, 0,
+        {QString(), u"rolloutPasswordEdit"_s, RolloutTarget::tr("SSH pass&word"),
+         RolloutTarget::tr("if SSH or sudo needs one"),
+         RolloutTarget::tr("The password of the SSH user, for signing in and for sudo. It is not "
+                           "saved.")});
+    password->setEchoMode(QLineEdit::Password);
+    connect(password, &QLineEdit::textEdited, this, [this](const QString &text) {
+        DeploymentState::of(m_session).setSshPassword(text);
+        emit passwordEdited();
+    });
+}
+
+void RolloutFields::addRouteFields()
+{
+    addEdit(1, 2,
+            {u"ssh/jumpHost"_s, u"rolloutJumpHostEdit"_s, RolloutTarget::tr("&Jump host"),
+             RolloutTarget::tr("optional"),
+             RolloutTarget::tr("The host through which this computer reaches the nodes, such as "
+                               "admin@gateway:2222. Leave it empty to use your SSH "
+                               "configuration.")});
+    QLineEdit *port =
+        addEdit(1, 4,
+                {kSshPortKey, u"rolloutPortEdit"_s, RolloutTarget::tr("SS&H port"), u"22"_s,
+                 RolloutTarget::tr("The SSH port of the nodes' hosts. Leave it empty to use your "
+                                   "SSH configuration.")});
+    port->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,5}"_s), port));
+    port->setMaximumWidth(Grid(this).chars(8));
+}
+
+void RolloutFields::addServerFields()
+{
+    addEdit(
+        2, 0,
+        {u"ssh/owner"_s, u"rolloutOwnerEdit"_s, RolloutTarget::tr("Run ser&vers as"),
+         RolloutTarget::tr("owner of the folder"),
+         RolloutTarget::tr(
+             "The user who owns the installation folders and runs the "
+             "servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user "
+             "owns the folders or is root: each server then runs as the owner of its folder.")});
+    m_makesDatabases = new QCheckBox(RolloutTarget::tr("Create d&atabases and tables"));
     m_makesDatabases->setObjectName(u"rolloutDatabasesCheck"_s);
     m_makesDatabases->setChecked(true);
     setHelp(*m_makesDatabases,
             RolloutTarget::tr("Creates missing databases and tables before the first start. This "
                               "computer must reach the database server."));
-    grid->addWidget(m_makesDatabases, 0, 2, Qt::AlignLeft); // elsewhere is no click
-    grid->setColumnStretch(2, 1);
-    m_user->setText(last.user);
-    m_owner->setText(last.owner);
-    m_sudoPassword->setText(last.sudoPassword);
-    const auto showSudo = [this, label = grid->itemAtPosition(2, 0)->widget()] {
-        const bool isUsed = !m_owner->text().trimmed().isEmpty();
-        label->setVisible(isUsed);
-        m_sudoPassword->setVisible(isUsed);
-    };
-    connect(m_owner, &QLineEdit::textChanged, this, showSudo);
-    showSudo();
-    for (QLineEdit *edit : {m_user, m_owner, m_sudoPassword})
-        connect(edit, &QLineEdit::editingFinished, this, &RolloutFields::edited);
+    qobject_cast<QGridLayout *>(layout())->addWidget(m_makesDatabases, 2, 2, 1, 4, Qt::AlignLeft);
 }
 
-RolloutAccess RolloutFields::access() const
+void RolloutFields::load()
 {
-    return {.user = m_user->text().trimmed(),
-            .owner = m_owner->text().trimmed(),
-            .sudoPassword = m_sudoPassword->text()};
+    const SshPlan &ssh = m_session.plan().ssh;
+    const auto settings = sshTextSettings();
+    for (const auto &[key, member] : settings.asKeyValueRange()) {
+        if (m_edits[key]->text().trimmed() != ssh.*member)
+            m_edits[key]->setText(ssh.*member);
+    }
+    if (QLineEdit *port = m_edits[kSshPortKey]; port->text().toInt() != ssh.port)
+        port->setText(ssh.port == 0 ? QString() : QString::number(ssh.port));
+}
+
+void RolloutFields::store(const QString &planKey)
+{
+    const QString text = m_edits[planKey]->text().trimmed();
+    const auto change = [&](ClusterPlan &plan) {
+        if (planKey == kSshPortKey)
+            plan.ssh.port = text.toInt();
+        else
+            plan.ssh.*sshTextSettings().value(planKey) = text;
+    };
+    m_session.update(RolloutTarget::tr("change of the SSH settings"), change, planKey);
 }
 
 bool RolloutFields::makesDatabases() const
 {
     return m_makesDatabases->isChecked();
+}
+
+QWidget *RolloutFields::fieldFor(const QString &planKey) const
+{
+    return m_edits.value(planKey);
 }
 
 } // namespace das

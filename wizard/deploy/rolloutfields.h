@@ -1,7 +1,6 @@
 #pragma once
 
-#include "rollout/rollout.h"
-
+#include <QMap>
 #include <QWidget>
 
 class QCheckBox;
@@ -9,25 +8,37 @@ class QLineEdit;
 
 namespace das {
 
-/// How a deployment gets to the nodes, and what it does beside them.
+class PlanSession;
+
+/// The fields for a deployment over SSH. They edit the `ssh` key of the plan, except for the
+/// password, which DeploymentState keeps in memory.
 class RolloutFields : public QWidget {
     Q_OBJECT
 
 public:
-    /// Filled in as it was `last` time.
-    explicit RolloutFields(const RolloutAccess &last);
+    explicit RolloutFields(PlanSession &session);
 
-    RolloutAccess access() const;
     bool makesDatabases() const;
+    /// Returns the field for a plan setting such as "ssh/user", or nullptr if there is none.
+    QWidget *fieldFor(const QString &planKey) const;
 
 signals:
-    void edited();
+    /// Emitted when the user has entered a password. The other fields change the plan.
+    void passwordEdited();
 
 private:
-    QLineEdit *m_user;
-    QLineEdit *m_owner;
-    QLineEdit *m_sudoPassword;
-    QCheckBox *m_makesDatabases;
+    struct Field;
+
+    QLineEdit *addEdit(int row, int column, const Field &field);
+    void addSignInFields();
+    void addRouteFields();
+    void addServerFields();
+    void load();
+    void store(const QString &planKey);
+
+    PlanSession &m_session;
+    QMap<QString, QLineEdit *> m_edits; ///< The fields by plan key.
+    QCheckBox *m_makesDatabases = nullptr;
 };
 
 } // namespace das

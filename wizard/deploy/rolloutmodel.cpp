@@ -9,19 +9,19 @@ namespace das {
 
 namespace {
 
-QString iconOf(const NodeProgress &node, RolloutStep step)
+QString iconOf(const NodeProgress &node, DeploymentStep step)
 {
-    if (node.step == RolloutStep::PutBack)
-        return step == RolloutStep::Reached ? u"ok"_s : u"todo"_s;
+    if (node.step == DeploymentStep::Restored)
+        return step == DeploymentStep::Reached ? u"ok"_s : u"todo"_s;
     if (node.step >= step)
         return u"ok"_s;
     const bool isNext = int(step) == int(node.step) + 1;
-    if (node.hasFailed)
+    if (node.hasFailed && !node.hasNewHostKey())
         return isNext ? u"error"_s : u"skipped"_s;
-    return node.isUnderWay && isNext ? u"running"_s : u"todo"_s;
+    return node.isBusy() && isNext ? u"running"_s : u"todo"_s;
 }
 
-RowColumn<NodeProgress> stepColumn(const QString &title, RolloutStep step)
+RowColumn<NodeProgress> stepColumn(const QString &title, DeploymentStep step)
 {
     return {.title = title,
             .icon = [step](const NodeProgress &node) { return iconOf(node, step); }};
@@ -43,19 +43,19 @@ QString groupOf(const NodeProgress &node)
 
 QString textOf(const NodeProgress &node)
 {
-    if (isNewHost(node))
-        return RolloutModel::tr("new key: %1").arg(node.newKey);
-    if (node.isUnderWay && !node.doing.isEmpty())
-        return node.doing;
-    if (!node.said.isEmpty())
-        return node.said;
-    if (node.step == RolloutStep::PutBack)
+    if (node.hasNewHostKey())
+        return RolloutModel::tr("new key: %1").arg(node.newHostKey);
+    if (node.isBusy())
+        return node.activity;
+    if (!node.message.isEmpty())
+        return node.message;
+    if (node.step == DeploymentStep::Restored)
         return RolloutModel::tr("restored");
-    if (node.step == RolloutStep::Left)
+    if (node.step == DeploymentStep::Removed)
         return RolloutModel::tr("removed from the cluster");
-    if (!node.due.isEmpty())
-        return node.step < RolloutStep::Joined ? node.due : QString();
-    const bool isWaiting = node.step == RolloutStep::Configured && !node.isUnderWay;
+    if (!node.plannedAction.isEmpty())
+        return node.step < DeploymentStep::Joined ? node.plannedAction : QString();
+    const bool isWaiting = node.step == DeploymentStep::Configured && !node.isBusy();
     return isWaiting && node.group > 1 ? RolloutModel::tr("waits for group %1").arg(node.group - 1)
                                        : QString();
 }
@@ -68,10 +68,10 @@ RolloutModel::RolloutModel(QObject *parent)
                   .help = tr("Nodes with the same number start together, when those before have "
                              "joined. Nodes without a number keep running.")},
                  {.title = tr("Node"), .text = &NodeProgress::node},
-                 stepColumn(tr("Reached"), RolloutStep::Reached),
-                 stepColumn(tr("Configured"), RolloutStep::Configured),
-                 stepColumn(tr("Started"), RolloutStep::Started),
-                 stepColumn(tr("Joined"), RolloutStep::Joined),
+                 stepColumn(tr("Reached"), DeploymentStep::Reached),
+                 stepColumn(tr("Configured"), DeploymentStep::Configured),
+                 stepColumn(tr("Started"), DeploymentStep::Started),
+                 stepColumn(tr("Joined"), DeploymentStep::Joined),
                  {.title = tr("Latest message"), .text = textOf, .toolTip = detailsOf}},
                 parent)
 {
@@ -82,7 +82,7 @@ QString RolloutModel::detailsOf(const NodeProgress &node)
     constexpr qsizetype kMaxCount = 20;
     QStringList lines{textOf(node), node.remedy};
     lines.removeAll(QString());
-    return (lines + node.log.last(qMin(kMaxCount, node.log.size()))).join(u'\n');
+    return (lines + node.details.last(qMin(kMaxCount, node.details.size()))).join(u'\n');
 }
 
 QVariant RolloutModel::data(const QModelIndex &index, int role) const
@@ -92,7 +92,8 @@ QVariant RolloutModel::data(const QModelIndex &index, int role) const
     const QVariant icon = RowsModel::data(index, StateDelegate::IconNameRole);
     if (role == Qt::AccessibleTextRole && icon.isValid())
         return wordOf(icon.toString());
-    if (role == Qt::BackgroundRole && rows()[index.row()].hasFailed)
+    const NodeProgress &node = rows()[index.row()];
+    if (role == Qt::BackgroundRole && node.hasFailed && !node.hasNewHostKey())
         return severityTint(Severity::Error, QApplication::palette());
     return RowsModel::data(index, role);
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "rollout/rolloutprogress.h"
+#include "deploy/nodeprogress.h"
 #include "widgets/rowsmodel.h"
 
 namespace das {

@@ -33,17 +33,17 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
                     tr("Copies the files, starts the servers in order, and waits until they join "
                        "the cluster.")}),
       m_model(new RolloutModel(this)),
-      m_look(new NodeCheckRun(this)),
-      m_fields(new RolloutFields(DeploymentState::of(session).access())),
+      m_hostCheck(new NodeCheckRun(this)),
+      m_fields(new RolloutFields(session)),
       m_table(newReadOnlyTable(m_model, u"rolloutTable"_s, tr("Nodes"), {6, 14, 9, 9, 9, 9, 20},
                                RolloutModel::TextColumn))
 {
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
-    connect(m_fields, &RolloutFields::edited, this, &DeployTarget::changed);
-    connect(m_look, &NodeCheckRun::changed, this, &DeployTarget::changed);
+    connect(m_fields, &RolloutFields::passwordEdited, this, &DeployTarget::changed);
+    connect(m_hostCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, [this](int index) {
-        if (const Result<RolloutEnd> now = m_watcher.resultAt(index); now)
+        if (const Result<DeploymentResult> now = m_watcher.resultAt(index); now)
             show(now->nodes);
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &RolloutTarget::finish);
@@ -57,17 +57,18 @@ RolloutTarget::~RolloutTarget()
 
 void RolloutTarget::refresh()
 {
-    m_goesOnFrom.clear();
+    m_resumeNode.clear();
     m_canPutBack = false;
-    m_isTold = false;
-    m_takesOver = false;
+    m_isReviewShown = false;
+    m_openQuestions = {};
+    m_acceptedHolder.clear();
     m_removedNodeCount = 0;
-    if (canLook())
-        m_look->follow(workOf(session()), m_fields->access());
-    m_model->setRows(canLook() ? m_look->nodes() : RolloutProgress(plan()).nodes());
+    if (canCheckHosts())
+        m_hostCheck->follow(workOf(session()), DeploymentState::of(session()).access());
+    m_model->setRows(canCheckHosts() ? m_hostCheck->nodes() : initialProgress(plan()));
 }
 
-bool RolloutTarget::canLook() const
+bool RolloutTarget::canCheckHosts() const
 {
     return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsProductPack(plan())) &&
            checkRollout(plan()) && findAnsible() && countIssues(session().issues()).errors == 0;
@@ -82,7 +83,7 @@ QString RolloutTarget::reasonNotReady() const
     if (!checkRollout(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
                                     : tr("Not available with Secure Vault");
-    return findAnsible() ? m_look->reasonNotReady() : tr("Install Ansible on this computer");
+    return findAnsible() ? m_hostCheck->reasonNotReady() : tr("Install Ansible on this computer");
 }
 
 DeployMessage RolloutTarget::ready() const
@@ -92,9 +93,9 @@ DeployMessage RolloutTarget::ready() const
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return {u"error"_s, tr("Ansible is not installed on this computer"), ansible.error().text(),
                 tr("Chec&k again")};
-    if (!canLook())
+    if (!canCheckHosts())
         return {{}, tr("%n nodes will be configured and started", nullptr, count())};
-    return m_look->message();
+    return m_hostCheck->message();
 }
 
 void RolloutTarget::remedy()
@@ -103,10 +104,10 @@ void RolloutTarget::remedy()
         return emit changed();
     if (m_canPutBack)
         return askToPutBack();
-    if (m_look->hasNewKeys()) {
-        m_look->acceptKeys();
-    } else if (canLook()) {
-        m_look->ask();
+    if (m_hostCheck->hasNewKeys()) {
+        m_hostCheck->acceptKeys();
+    } else if (canCheckHosts()) {
+        m_hostCheck->ask();
     }
     emit outdated();
 }
@@ -116,7 +117,7 @@ void RolloutTarget::alternative()
     const auto failed = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
     if (m_canPutBack && failed != m_model->rows().end())
         return showLog(int(failed - m_model->rows().begin()));
-    m_look->leaveOut();
+    m_hostCheck->leaveOut();
     emit outdated();
 }
 
@@ -129,7 +130,7 @@ void RolloutTarget::showLog(int row)
 
 void RolloutTarget::confirm(const std::function<void(bool)> &answer)
 {
-    if (m_takesOver)
+    if (!m_openQuestions.holder.isEmpty())
         return page().dialogs().confirm(
             tr("Replace the unfinished deployment?"),
             tr("Continue only if nobody else is deploying to these nodes now."),
@@ -140,8 +141,8 @@ void RolloutTarget::confirm(const std::function<void(bool)> &answer)
             tr("The servers of nodes that are not in the plan are stopped, and their original "
                "files are restored."),
             tr("&Remove nodes"), tr("Cancel"), answer);
-    const int count = m_look->countNotReady();
-    if (count == 0 || !m_goesOnFrom.isEmpty())
+    const int count = m_hostCheck->countNotReady();
+    if (count == 0 || !m_resumeNode.isEmpty())
         return answer(true);
     page().dialogs().confirm(tr("%n nodes have issues. Deploy anyway?", nullptr, count),
                              tr("Servers may fail to start or to join."), tr("&Deploy"),
@@ -164,46 +165,63 @@ void RolloutTarget::askToPutBack()
         tr("&Restore"), tr("Cancel"), [this](bool isWanted) {
             if (!isWanted || m_watcher.isRunning())
                 return m_toPutBack.reset();
-            m_kind = RolloutKind::PutBack;
+            m_kind = DeploymentKind::Undo;
             emit startRequested();
         });
 }
 
 QString RolloutTarget::action() const
 {
-    if (m_isTold && m_goesOnFrom.isEmpty())
+    if (m_isReviewShown && m_resumeNode.isEmpty())
         return tr("&Change %n nodes", nullptr, changing());
-    return m_goesOnFrom.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
-                                  : tr("&Resume from %1").arg(m_goesOnFrom);
+    return m_resumeNode.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
+                                  : tr("&Resume from %1").arg(m_resumeNode);
+}
+
+DeploymentOptions RolloutTarget::takeOptions(const ClusterWork &work)
+{
+    DeploymentOptions options =
+        m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
+    options.skipsHostChecks = m_hostCheck->countNotReady() > 0; // The user agreed in confirm().
+    if (m_fields->makesDatabases())
+        options.prepareDatabases = databasePreparationStep(work);
+    if (const QString holder = std::exchange(m_openQuestions, {}).holder; !holder.isEmpty())
+        m_acceptedHolder = holder;
+    options.confirmTakeOver = [this, accepted = m_acceptedHolder](const QString &holder) {
+        if (holder != accepted)
+            m_openQuestions.holder = holder;
+        return holder == accepted;
+    };
+    options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
+                              mayStopServers = m_isReviewShown,
+                              removable = m_removedNodeCount](const DeploymentReview &review) {
+        const bool isAgreed = isUndo || ((mayStopServers || !review.stopsServers) &&
+                                         review.removedNodeCount <= removable);
+        if (!isAgreed)
+            m_openQuestions.review = review;
+        return isAgreed;
+    };
+    options.stopRequest = [isStopped = newStopCheck()] {
+        return isStopped() ? StopRequest::AfterStep : StopRequest::None;
+    };
+    return options;
 }
 
 void RolloutTarget::start()
 {
     m_fields->setEnabled(false);
     m_underWay.begin(session().filePath());
-    RolloutAccess access = m_fields->access();
-    access.acceptedKeys = m_look->acceptedKeys();
-    access.leftOut = m_look->leftOut();
-    DeploymentState::of(session()).saveAccess(access);
-    access.ignoresChecks = m_look->countNotReady() > 0; // confirm() has asked
-    access.pause = m_isTold ? RolloutPause::None : RolloutPause::Changes;
-    access.takesOver = std::exchange(m_takesOver, false);
     ClusterWork work = workOf(session());
     const std::optional<ClusterPlan> earlier = std::exchange(m_toPutBack, std::nullopt);
-    if (m_kind == RolloutKind::PutBack)
+    if (m_kind == DeploymentKind::Undo)
         work.plan = earlier.value_or(work.plan);
-    m_watcher.setFuture(
-        QtConcurrent::run([work, kind = m_kind, access, makesDatabases = m_fields->makesDatabases(),
-                           isStopped = newStopCheck()](QPromise<Result<RolloutEnd>> &promise) {
-            QList<NodeProgress> last;
-            const auto tell = [&](const QList<NodeProgress> &nodes) {
-                if (std::exchange(last, nodes) != nodes)
-                    promise.addResult(RolloutEnd{nodes, false});
-                return !isStopped();
+    m_watcher.setFuture(QtConcurrent::run(
+        [work, base = takeOptions(work)](QPromise<Result<DeploymentResult>> &promise) {
+            DeploymentOptions options = base;
+            options.reportProgress = [&promise](const QList<NodeProgress> &nodes) {
+                promise.addResult(DeploymentResult{.nodes = nodes});
             };
-            promise.addResult(
-                rollout(work, kind, access, tell,
-                        makesDatabases ? databasePreparationStep(work) : RolloutPreparation()));
+            promise.addResult(deploy(work, options));
         }));
 }
 
@@ -217,11 +235,11 @@ QString RolloutTarget::showProgress(int /*done*/)
 {
     if (isStopAsked())
         return tr("Stopping after the current step");
-    if (m_kind == RolloutKind::PutBack)
+    if (m_kind == DeploymentKind::Undo)
         return tr("Stopping the servers and restoring the files");
     const QList<NodeProgress> &nodes = m_model->rows();
     const auto isStarting = [](const NodeProgress &node) {
-        return node.isUnderWay && node.step >= RolloutStep::Configured;
+        return node.isBusy() && node.step >= DeploymentStep::Configured;
     };
     const auto starting = std::ranges::find_if(nodes, isStarting);
     if (starting == nodes.end())
@@ -238,11 +256,11 @@ QString RolloutTarget::stopText() const
 {
     QSet<int> groups;
     for (const NodeProgress &node : m_model->rows()) {
-        if (node.group > 0 && node.step < RolloutStep::Joined)
+        if (node.group > 0 && node.step < DeploymentStep::Joined)
             groups.insert(node.group);
     }
     const QString stop = tr("Stops after the current step. Running servers keep running.");
-    return groups.isEmpty() || isStopAsked() || m_kind == RolloutKind::PutBack
+    return groups.isEmpty() || isStopAsked() || m_kind == DeploymentKind::Undo
                ? stop
                : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup) +
                      u'\n' + stop;
@@ -250,14 +268,14 @@ QString RolloutTarget::stopText() const
 
 int RolloutTarget::count() const
 {
-    return int(plan().nodes.size() - m_look->leftOut().size());
+    return int(plan().nodes.size() - m_hostCheck->leftOut().size());
 }
 
 void RolloutTarget::show(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
-    emit progressed(
-        countAt(m_kind == RolloutKind::PutBack ? RolloutStep::PutBack : RolloutStep::Joined));
+    emit progressed(countAt(m_kind == DeploymentKind::Undo ? DeploymentStep::Restored
+                                                           : DeploymentStep::Joined));
 }
 
 void RolloutTarget::finish()
@@ -265,52 +283,65 @@ void RolloutTarget::finish()
     m_fields->setEnabled(true);
     m_underWay.end();
     DeploymentState::of(session()).reload();
-    const Result<RolloutEnd> end = m_watcher.resultAt(m_watcher.future().resultCount() - 1);
-    const RolloutKind kind = std::exchange(m_kind, RolloutKind::Rollout);
-    m_goesOnFrom.clear();
-    m_removedNodeCount = end ? int(end->leaving) : 0;
+    const Result<DeploymentResult> end = m_watcher.resultAt(m_watcher.future().resultCount() - 1);
+    const DeploymentKind kind = std::exchange(m_kind, DeploymentKind::Deploy);
+    m_resumeNode.clear();
+    m_removedNodeCount = 0;
     if (!end)
         return emit finished(DeployPhase::Failed,
                              {u"error"_s, tr("Deployment not started"), end.error().text()});
-    m_canPutBack =
-        kind == RolloutKind::PutBack ? !end->isDone : countAt(RolloutStep::Configured) > 0;
-    if (end->isDone && kind == RolloutKind::PutBack) {
-        m_look->forget();
-        return emit finished(DeployPhase::Stopped, withWarning(putBack(), end->warning));
-    }
-    if (end->isDone) {
-        m_isTold = false;
+    const bool isDone = end->outcome == DeploymentResult::Outcome::Done;
+    m_canPutBack = kind == DeploymentKind::Undo ? !isDone : countAt(DeploymentStep::Configured) > 0;
+    if (!isDone)
+        return finishEarly(*end, kind);
+    m_acceptedHolder.clear();
+    m_isReviewShown = false;
+    if (kind == DeploymentKind::Deploy)
         return emit finished(DeployPhase::Written, withWarning(rolledOut(), end->warning));
+    m_hostCheck->forget();
+    emit finished(DeployPhase::Stopped, withWarning(putBack(), end->warning));
+}
+
+void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind kind)
+{
+    if (!m_openQuestions.holder.isEmpty())
+        return emit finished(DeployPhase::Stopped, takeOverMessage(m_openQuestions.holder));
+    if (m_openQuestions.review) {
+        m_isReviewShown = true;
+        m_removedNodeCount = m_openQuestions.review->removedNodeCount;
+        m_model->setRows(m_openQuestions.review->nodes);
+        return emit finished(DeployPhase::Stopped, reviewMessage());
     }
-    m_takesOver = !end->other.isEmpty();
-    if (m_takesOver)
-        return emit finished(DeployPhase::Stopped, taken(end->other));
-    const auto failedNode = std::ranges::find_if(end->nodes, &NodeProgress::hasFailed);
-    if (kind == RolloutKind::Rollout && failedNode == end->nodes.end() && isRunningCluster() &&
-        !isStopAsked() && !std::exchange(m_isTold, true))
-        return emit finished(DeployPhase::Stopped, told());
+    if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
+        m_canPutBack = false; // The button then checks the nodes, which offers to trust the keys.
+        return emit finished(DeployPhase::Stopped,
+                             {u"hint"_s, tr("Some host keys are unknown"),
+                              tr("Nothing was changed. Check the nodes to trust their keys."),
+                              afterwards()});
+    }
     const auto isBehind = [this](const NodeProgress &node) {
-        return node.group > 0 && node.step < RolloutStep::Joined &&
-               !m_look->leftOut().contains(node.node);
+        return node.group > 0 && node.step < DeploymentStep::Joined &&
+               !m_hostCheck->leftOut().contains(node.node);
     };
-    if (const auto next = std::ranges::find_if(end->nodes, isBehind);
-        next != end->nodes.end() && kind == RolloutKind::Rollout)
-        m_goesOnFrom = next->node;
-    if (failedNode == end->nodes.end())
+    if (const auto next = std::ranges::find_if(result.nodes, isBehind);
+        next != result.nodes.end() && kind == DeploymentKind::Deploy)
+        m_resumeNode = next->node;
+    const auto failedNode = std::ranges::find_if(result.nodes, &NodeProgress::hasFailed);
+    if (failedNode == result.nodes.end())
         return emit finished(DeployPhase::Stopped, stopped());
     emit finished(DeployPhase::Failed, failed(*failedNode));
 }
 
-/// What is due where servers run, before it is begun.
-DeployMessage RolloutTarget::told() const
+/// Returns the message that announces the changes to running servers.
+DeployMessage RolloutTarget::reviewMessage() const
 {
     return {u"hint"_s, tr("%n nodes will change, one after another", nullptr, changing()),
             tr("The table shows the order. Each node joins before the next one stops.")};
 }
 
-DeployMessage RolloutTarget::taken(const QString &other) const
+DeployMessage RolloutTarget::takeOverMessage(const QString &holder) const
 {
-    return {u"warning"_s, tr("Another deployment has not finished: %1").arg(other),
+    return {u"warning"_s, tr("Another deployment has not finished: %1").arg(holder),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
                "can replace it."),
             afterwards()};
@@ -324,14 +355,15 @@ DeployMessage RolloutTarget::rolledOut() const
 
 DeployMessage RolloutTarget::putBack() const
 {
-    return {u"ok"_s, tr("%n nodes restored", nullptr, countAt(RolloutStep::PutBack)),
+    return {u"ok"_s, tr("%n nodes restored", nullptr, countAt(DeploymentStep::Restored)),
             isRunningCluster() ? tr("Servers that ran before are running again.")
                                : tr("Their servers are stopped.")};
 }
 
 DeployMessage RolloutTarget::stopped() const
 {
-    return {u"hint"_s, tr("Stopped: %n nodes are running", nullptr, countAt(RolloutStep::Started)),
+    return {u"hint"_s,
+            tr("Stopped: %n nodes are running", nullptr, countAt(DeploymentStep::Started)),
             tr("They keep running. You can resume the deployment at any time."), afterwards()};
 }
 
@@ -339,10 +371,10 @@ DeployMessage RolloutTarget::failed(const NodeProgress &node) const
 {
     const QString others =
         isRunningCluster() ? tr("The other nodes keep running.")
-                           : tr("%n nodes keep running.", nullptr, countAt(RolloutStep::Joined));
-    return {u"error"_s, tr("%1: %2").arg(node.node, node.said),
+                           : tr("%n nodes keep running.", nullptr, countAt(DeploymentStep::Joined));
+    return {u"error"_s, tr("%1: %2").arg(node.node, node.message),
             node.remedy.isEmpty() ? others : node.remedy + u". "_s + others, afterwards(),
-            m_canPutBack && !node.log.isEmpty() ? tr("S&how log") : QString()};
+            m_canPutBack && !node.details.isEmpty() ? tr("Show lo&g") : QString()};
 }
 
 /// What remedy() does once a run has ended early.
@@ -353,21 +385,24 @@ QString RolloutTarget::afterwards() const
 
 bool RolloutTarget::isRunningCluster() const
 {
-    return std::ranges::any_of(m_model->rows(),
-                               [](const NodeProgress &node) { return !node.due.isEmpty(); });
+    return std::ranges::any_of(
+        m_model->rows(), [](const NodeProgress &node) { return !node.plannedAction.isEmpty(); });
 }
 
 int RolloutTarget::changing() const
 {
     return int(std::ranges::count_if(m_model->rows(), [](const NodeProgress &node) {
-        return !node.due.isEmpty() && node.group > 0;
+        return !node.plannedAction.isEmpty() && node.group > 0;
     }));
 }
 
-int RolloutTarget::countAt(RolloutStep step) const
+int RolloutTarget::countAt(DeploymentStep step) const
 {
-    return int(std::ranges::count_if(
-        m_model->rows(), [step](const NodeProgress &node) { return node.step >= step; }));
+    // A node that was restored or removed is not further along than one that has joined.
+    const DeploymentStep last = std::max(step, DeploymentStep::Joined);
+    return int(std::ranges::count_if(m_model->rows(), [step, last](const NodeProgress &node) {
+        return node.step >= step && node.step <= last;
+    }));
 }
 
 } // namespace das

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "deploy/deployment.h"
 #include "deploy/deploytarget.h"
 #include "deploy/rolloutfields.h"
 #include "deploy/rolloutmarker.h"
@@ -12,8 +13,10 @@ namespace das {
 class NodeCheckRun;
 class RolloutModel;
 
-/// The nodes themselves, over SSH: their files, their starts, and the way back, as `das-setup
-/// rollout` does it.
+/// Deploys to the nodes over SSH, and undoes such a deployment, as the command line does.
+///
+/// deploy() asks its questions in a worker thread. This class declines every question to which the
+/// user has not agreed yet, shows it when the run has ended, and agrees in the next run.
 class RolloutTarget : public DeployTarget {
     Q_OBJECT
 
@@ -24,7 +27,7 @@ public:
     /// Puts back the nodes of that plan, which was deployed before, once the user agrees.
     void putBack(const ClusterPlan &plan);
 
-    QWidget *fields() override { return m_fields; }
+    RolloutFields *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
@@ -40,13 +43,21 @@ public:
     int count() const override;
 
 private:
+    /// The questions that a run has declined.
+    struct OpenQuestions {
+        QString holder; ///< The owner of an unfinished deployment. Empty if there is none.
+        std::optional<DeploymentReview> review;
+    };
+
+    DeploymentOptions takeOptions(const ClusterWork &work);
     void show(const QList<NodeProgress> &nodes);
     void finish();
+    void finishEarly(const DeploymentResult &result, DeploymentKind kind);
     void askToPutBack();
-    DeployMessage told() const;
+    DeployMessage reviewMessage() const;
     void showLog(int row);
-    bool canLook() const;
-    DeployMessage taken(const QString &other) const;
+    bool canCheckHosts() const;
+    DeployMessage takeOverMessage(const QString &holder) const;
     DeployMessage rolledOut() const;
     DeployMessage putBack() const;
     DeployMessage stopped() const;
@@ -55,21 +66,23 @@ private:
     /// A run from here has seen that servers run, which it changes one after another.
     bool isRunningCluster() const;
     int changing() const; ///< nodes, in such a run
-    int countAt(RolloutStep step) const;
+    int countAt(DeploymentStep step) const;
 
     RolloutModel *m_model;
-    NodeCheckRun *m_look;
+    NodeCheckRun *m_hostCheck;
     RolloutFields *m_fields;
     PlanTable *m_table;
-    std::optional<ClusterPlan> m_toPutBack;    ///< none: that of the session
-    RolloutKind m_kind = RolloutKind::Rollout; ///< of the next run, or of the present one
-    bool m_canPutBack = false;                 ///< a run from here has written something
-    bool m_isTold = false;                     ///< which servers that run will change
-    bool m_takesOver = false;                  ///< the place of a run that has not ended
+    std::optional<ClusterPlan> m_toPutBack;         ///< none: that of the session
+    DeploymentKind m_kind = DeploymentKind::Deploy; ///< of the next run, or of the present one
+    bool m_canPutBack = false;                      ///< a run from here has written something
+    bool m_isReviewShown = false; ///< True if the user has seen which servers will restart.
+    QString m_acceptedHolder; ///< The owner of the deployment that the user has agreed to replace.
+    /// The worker thread writes this value. Read it only while no run is in progress.
+    OpenQuestions m_openQuestions;
     int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
-    QString m_goesOnFrom;       ///< the node that an earlier run ended at
+    QString m_resumeNode;       ///< the node that an earlier run ended at
     RolloutMarker m_underWay;
-    QFutureWatcher<Result<RolloutEnd>> m_watcher;
+    QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 
 } // namespace das

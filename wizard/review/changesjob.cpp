@@ -85,6 +85,7 @@ ClusterWork workOf(const PlanSession &session)
         connection.driverJar = session.resolvePath(connection.driverJar);
     for (QString &jar : work.plan.deploymentSync.clientJars)
         jar = session.resolvePath(jar);
+    work.plan.ssh.keyFile = session.resolvePath(work.plan.ssh.keyFile);
     return work;
 }
 

@@ -1,15 +1,11 @@
 #include "session/deploymentstate.h"
 
-#include "rollout/rolloutrecords.h"
-
-#include <QSettings>
+#include "cluster/clusterinspector.h"
+#include "deploy/deploymentrecords.h"
 
 namespace das {
 
 namespace {
-
-const QString kSshUserKey = u"rollout/user"_s;
-const QString kFileOwnerKey = u"rollout/owner"_s;
 
 QStringList sortedHostHomePairs(const ClusterPlan &plan)
 {
@@ -40,25 +36,17 @@ bool DeploymentState::isRunning() const
            m_runningHostHomePairs == sortedHostHomePairs(m_session.plan());
 }
 
-RolloutAccess DeploymentState::access() const
+SshAccess DeploymentState::access() const
 {
-    const QSettings settings;
-    return {.user = settings.value(kSshUserKey).toString(),
-            .owner = settings.value(kFileOwnerKey).toString(),
-            .sudoPassword = m_sudoPassword};
-}
-
-void DeploymentState::saveAccess(const RolloutAccess &access)
-{
-    QSettings settings;
-    settings.setValue(kSshUserKey, access.user);
-    settings.setValue(kFileOwnerKey, access.owner);
-    m_sudoPassword = access.sudoPassword;
+    SshAccess access = sshAccessOf(m_session.plan());
+    access.keyFile = m_session.resolvePath(access.keyFile);
+    access.password = m_sshPassword;
+    return access;
 }
 
 void DeploymentState::reload()
 {
-    const QList<RolloutRecord> pastDeployments = rolloutRecords(m_session.plan());
+    const QList<DeploymentRecord> pastDeployments = deploymentRecords(m_session.plan());
     const bool isRunning = !pastDeployments.isEmpty() && pastDeployments.first().isRunning;
     m_runningHostHomePairs =
         isRunning ? sortedHostHomePairs(pastDeployments.first().plan) : QStringList();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "rollout/rollout.h"
+#include "remote/sshaccess.h"
 #include "session/plansession.h"
 
 #include <QObject>
@@ -19,10 +19,10 @@ public:
     /// Returns whether the saved record of the last deployment shows a running cluster. Returns
     /// false if a node's address or installation folder has changed since. No node is contacted.
     bool isRunning() const;
-    /// Returns the SSH user, file owner and sudo password to use for the next deployment.
-    RolloutAccess access() const;
-    /// Saves the SSH user and file owner in QSettings. The sudo password stays in memory only.
-    void saveAccess(const RolloutAccess &access);
+    /// Returns the SSH settings of the plan together with the password that the user has entered.
+    SshAccess access() const;
+    /// Sets the password for SSH and sudo. It stays in memory only.
+    void setSshPassword(const QString &password) { m_sshPassword = password; }
     /// Reads the saved results of the plan's earlier deployments again, and emits changed().
     void reload();
 
@@ -36,7 +36,7 @@ private:
     /// The address and installation folder of each running node, such as
     /// "192.0.2.1:/opt/wso2das-3.0.0". The list is sorted.
     QStringList m_runningHostHomePairs;
-    QString m_sudoPassword;
+    QString m_sshPassword;
 };
 
 } // namespace das

@@ -29,7 +29,7 @@ constexpr std::array kStepNames{
              "deploymentSync svn"_L1},
     StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology")},
     StepName{"changes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Changes")},
-    StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
+    StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy"), "ssh"_L1},
     StepName{"next-steps"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Runbook")},
     StepName{"verify"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Verify")},
 };
@@ -73,7 +73,7 @@ QString namingPages(QString text, QString *step)
 {
     static const QList<std::pair<QString, QString>> verbs{
         {u"das-setup diff"_s, u"changes"_s},
-        {u"das-setup apply"_s, u"write"_s},
+        {u"das-setup deploy --local"_s, u"write"_s},
         {u"das-setup databases"_s, u"databases"_s}};
     for (const auto &[verb, id] : verbs) {
         if (!text.contains(verb))

@@ -21,7 +21,7 @@ QString clustersText(const ClusterLogs &logs)
     return clusters.join(Text::tr("  |  ", "between two clusters"));
 }
 
-ClusterState stateWithoutLogs(const ClusterPlan &plan, const ClusterLogs &logs)
+ClusterHeadline stateWithoutLogs(const ClusterPlan &plan, const ClusterLogs &logs)
 {
     if (!logs.fetchProblem().isEmpty())
         return {StepState::Error, Text::tr("Cannot copy the logs from the nodes"),
@@ -54,7 +54,7 @@ int causesOfSeverity(const ClusterLogs &logs, Severity severity)
 }
 
 /// All nodes have joined, or the only one has started.
-ClusterState stateOfJoined(qsizetype nodes, const ClusterLogs &logs)
+ClusterHeadline stateOfJoined(qsizetype nodes, const ClusterLogs &logs)
 {
     const int errors = causesOfSeverity(logs, Severity::Error);
     const int warnings = causesOfSeverity(logs, Severity::Warning);
@@ -74,7 +74,7 @@ ClusterState stateOfJoined(qsizetype nodes, const ClusterLogs &logs)
             Text::tr("No issues in the logs. They are updated while this page is open."), summary};
 }
 
-ClusterState stateOfOthers(const ClusterPlan &plan, const ClusterLogs &logs)
+ClusterHeadline stateOfOthers(const ClusterPlan &plan, const ClusterLogs &logs)
 {
     const ClusterSummary &summary = logs.summary();
     const auto joined = static_cast<int>(summary.joined());
@@ -105,7 +105,7 @@ ClusterState stateOfOthers(const ClusterPlan &plan, const ClusterLogs &logs)
 
 } // namespace
 
-ClusterState clusterStateOf(const ClusterPlan &plan, const ClusterLogs &logs)
+ClusterHeadline clusterStateOf(const ClusterPlan &plan, const ClusterLogs &logs)
 {
     const QString unread = Text::tr("Not verified");
     if (plan.nodes.isEmpty())

@@ -10,14 +10,14 @@ class ClusterLogs;
 struct ClusterPlan;
 
 /// How the cluster stands, in one value: icon, headline and side list all say it.
-struct ClusterState {
+struct ClusterHeadline {
     StepState state = StepState::NotVisited;
     QString headline;
     QString detail;
     QString summary; ///< for the side list: "7 of 7 joined"
 };
 
-ClusterState clusterStateOf(const ClusterPlan &plan, const ClusterLogs &logs);
+ClusterHeadline clusterStateOf(const ClusterPlan &plan, const ClusterLogs &logs);
 
 /// How many nodes have a log that tells something.
 qsizetype startedNodes(const ClusterPlan &plan, const ClusterLogs &logs);

@@ -1,7 +1,6 @@
 #include "verify/fetchedlogs.h"
 
-#include "export/ansiblevars.h"
-#include "export/nodefiles.h"
+#include "deploy/deployment.h"
 #include "review/changesjob.h"
 #include "session/deploymentstate.h"
 #include "session/plansession.h"
@@ -38,29 +37,21 @@ void FetchedLogs::fetch()
     m_problem.clear();
     if (isHere || m_session.profile() == nullptr || !DeploymentState::of(m_session).isRunning())
         return;
-    const QStringList hosts = ansibleHosts(plan);
-    const QString log = QFileInfo(logFile(*m_session.profile())).fileName();
-    for (qsizetype i = 0; i < hosts.size(); ++i)
-        m_files.insert(plan.nodes[i].id, m_folder.filePath(hosts[i] + u'/' + log));
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+        m_files.insert(plan.nodes[i].id, m_folder.filePath(u"%1.log"_s.arg(i)));
     ClusterWork work = workOf(m_session);
     work.secrets.clear(); // no log needs them
-    RolloutAccess access = DeploymentState::of(m_session).access();
-    access.logFolder = m_folder.path();
-    m_watcher.setFuture(QtConcurrent::run([work, access](QPromise<Result<RolloutEnd>> &promise) {
+    m_watcher.setFuture(QtConcurrent::run([work, access = DeploymentState::of(m_session).access(),
+                                           folder = m_folder.path()](QPromise<Result<>> &promise) {
         promise.addResult(
-            rollout(work, RolloutKind::FetchLogs, access,
-                    [&promise](const QList<NodeProgress> &) { return !promise.isCanceled(); }));
+            fetchLogs(work, access, folder, [&promise] { return promise.isCanceled(); }));
     }));
 }
 
 void FetchedLogs::finish()
 {
-    const Result<RolloutEnd> end = m_watcher.result();
-    if (!end)
-        m_problem = end.error().text();
-    else if (const auto failed = std::ranges::find_if(end->nodes, &NodeProgress::hasFailed);
-             failed != end->nodes.end())
-        m_problem = failed->node + u": "_s + failed->said;
+    if (const Result<> copied = m_watcher.result(); !copied)
+        m_problem = copied.error().text();
     emit fetched();
 }
 

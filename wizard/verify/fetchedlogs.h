@@ -1,6 +1,6 @@
 #pragma once
 
-#include "rollout/rollout.h"
+#include "support/result.h"
 
 #include <QFutureWatcher>
 #include <QHash>
@@ -38,7 +38,7 @@ private:
     QTemporaryDir m_folder;
     QHash<QString, QString> m_files; ///< by node
     QString m_problem;
-    QFutureWatcher<Result<RolloutEnd>> m_watcher;
+    QFutureWatcher<Result<>> m_watcher;
 };
 
 } // namespace das

@@ -60,7 +60,7 @@ LogsSummary::LogsSummary(QWidget *parent)
     showProgress(-1);
 }
 
-void LogsSummary::showState(const ClusterState &state)
+void LogsSummary::showState(const ClusterHeadline &state)
 {
     m_icon->setIcon(stepIconName(state.state));
     m_detail->setText(state.detail);

@@ -19,7 +19,7 @@ class LogsSummary : public Panel {
 public:
     explicit LogsSummary(QWidget *parent = nullptr);
 
-    void showState(const ClusterState &state);
+    void showState(const ClusterHeadline &state);
     /// From 0 to 1; less: no bar.
     void showProgress(qreal progress);
     QPushButton *lookAgainButton() const { return m_lookAgain; }

@@ -98,7 +98,7 @@ VerifyPage::~VerifyPage()
 
 StepStatus VerifyPage::status() const
 {
-    const ClusterState state = clusterStateOf(plan(), *m_logs);
+    const ClusterHeadline state = clusterStateOf(plan(), *m_logs);
     return {.summary = state.summary, .state = state.state};
 }
 
@@ -217,7 +217,7 @@ void VerifyPage::refresh()
 
 void VerifyPage::refreshSummary()
 {
-    const ClusterState cluster = clusterStateOf(plan(), *m_logs);
+    const ClusterHeadline cluster = clusterStateOf(plan(), *m_logs);
     m_summary->showState(cluster);
     m_access->setVisible(session().profile() != nullptr && (cluster.state == StepState::Complete ||
                                                             cluster.state == StepState::Warning));

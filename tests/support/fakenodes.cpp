@@ -1,0 +1,173 @@
+#include "support/fakenodes.h"
+
+#include "support/fileio.h"
+#include "support/sha256.h"
+
+#include <QFile>
+
+namespace das::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Is called as "node ADDRESS COMMAND ARGUMENT...", and keeps its state in files "ADDRESS.NAME".
+constexpr char kFakeNodeScript[] = R"sh(#!/bin/sh
+here=${0%/*}
+state=$here/$1
+shift
+case " $* " in
+*" --no-host-check "*) exit ;;
+esac
+if [ -e "$state.$1-failure" ]; then
+    cat "$state.$1-failure"
+    exit 2
+fi
+case $1 in
+status)
+    [ ! -e "$state.installed" ] || cat "$state.deployed"
+    cat "$state.status" "$state.server" "$here"/*.member 2>/dev/null
+    printf 'jar=mysql-connector-java-5.1.49.jar\nprepared=yes\ninstalled=yes\n'
+    ;;
+check) printf 'system=Debian 12\njava=8\nfree_megabytes=42000\n' ;;
+install) touch "$state.installed" && echo changed=carbon.xml ;;
+start | restart)
+    while [ -e "$state.held" ] && [ -d "$here" ]; do sleep 0.1; done
+    echo "server=$$" >"$state.server"
+    cp "$state.endpoint" "$state.member"
+    echo started_in=49
+    ;;
+stop) rm -f "$state.server" "$state.member" "$state.installed" ;;
+lock | unlock | undo) ;;
+*) exit 2 ;;
+esac
+)sh";
+
+/// Replaces the script that arrives on the standard input by the fake node.
+constexpr char kFakeNodeSsh[] = R"sh(#!/bin/sh
+here=${0%/*}
+while [ $# -gt 0 ] && [ "$1" != -- ]; do shift; done
+[ $# = 3 ] || exit 0
+touch "$here/contacted"
+input=$(cat)
+if [ -e "$here/$2.ssh-error" ]; then
+    cat "$here/$2.ssh-error" >&2
+    exit 255
+fi
+if [ -e "$here/$2.key" ] &&
+    [ "$("$SSH_ASKPASS" "The authenticity of host $2: $(cat "$here/$2.key")")" != yes ]; then
+    echo 'Host key verification failed.' >&2
+    exit 255
+fi
+printf '%s\n' "$input" | sed "s|^das_main das_as_[a-z_]*|das_text='$here/node $2 \"\$@\"'; &|" | sh
+)sh";
+
+constexpr char kFakeNodeAnsible[] = R"py(#!/usr/bin/env python3
+import json, os, re, subprocess
+node = os.path.join(os.path.dirname(__file__), 'node')
+for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('inventory.yml').read())):
+    arguments = json.load(open(f'step{i}.json'))['arguments']
+    run = subprocess.run([node, address] + arguments, capture_output=True, text=True)
+    print(json.dumps(dict(host=f'step{i}', rc=run.returncode, output=run.stdout)))
+)py";
+
+QByteArray ownRecord(const ClusterPlan &plan, const QString &address, const QString &home)
+{
+    return u"own=%1\t%2\t%3\n"_s.arg(plan.cluster.domain, address, home).toUtf8();
+}
+
+} // namespace
+
+FakeNodes::FakeNodes() : m_originalPath(qgetenv("PATH"))
+{
+    const auto install = [this](const QString &name, const QByteArray &script) {
+        if (!writeFile(m_folder.filePath(name), script, kPrivateFileMode | QFile::ExeOwner))
+            qFatal("cannot write %s", qPrintable(name));
+    };
+    install(u"node"_s, kFakeNodeScript);
+    install(u"ssh"_s, kFakeNodeSsh);
+    install(u"ansible-playbook"_s, kFakeNodeAnsible);
+    qputenv("PATH", m_folder.path().toUtf8() + ':' + m_originalPath);
+}
+
+FakeNodes::~FakeNodes()
+{
+    qputenv("PATH", m_originalPath);
+}
+
+void FakeNodes::expectDeployment(const ClusterWork &work) const
+{
+    WorkChanges changes(work);
+    for (const NodePlan &node : work.plan.nodes) {
+        const NodeChanges bundle = changes.of({node, work.source}).value();
+        QByteArray lines;
+        for (const FileChange &file : bundle.files)
+            lines += u"file=%1  %2\n"_s.arg(sha256Of(file.after), file.path).toUtf8();
+        lines += "backup=1\nbackup_record=" + ownRecord(work.plan, node.ip, node.home) +
+                 "backup_record=id=1";
+        setState(node.ip, u"deployed"_s, lines);
+        setState(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
+    }
+}
+
+void FakeNodes::runWithOutdatedFiles(const ClusterPlan &plan) const
+{
+    for (const NodePlan &node : plan.nodes) {
+        setState(node.ip, u"installed"_s, "yes");
+        setState(node.ip, u"server"_s, "server=old");
+        setState(node.ip, u"member"_s, "member=" + node.endpoint().toUtf8());
+        addStatus(node.ip, "backup_record=server=old");
+    }
+}
+
+void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) const
+{
+    const NodePlan &first = plan.nodes.first();
+    addStatus(first.ip, "history=" + ownRecord(plan, first.ip, first.home) +
+                            "history=node=" + node.toRecord().toUtf8());
+    addStatus(node.address, "history=" + ownRecord(plan, node.address, node.home));
+}
+
+void FakeNodes::addStatus(const QString &address, const QByteArray &lines) const
+{
+    const Result<QByteArray> earlier = readFile(m_folder.filePath(address + u".status"_s));
+    setState(address, u"status"_s, earlier.value_or(QByteArray()) + lines);
+}
+
+void FakeNodes::setFailure(const QString &address, const QString &command,
+                           const QByteArray &output) const
+{
+    setState(address, command + u"-failure"_s, output);
+}
+
+void FakeNodes::setSshError(const QString &address, const QByteArray &message) const
+{
+    setState(address, u"ssh-error"_s, message);
+}
+
+void FakeNodes::setUnknownKey(const QString &address, const QByteArray &fingerprint) const
+{
+    setState(address, u"key"_s, fingerprint);
+}
+
+void FakeNodes::setStartHeld(const QString &address, bool isHeld) const
+{
+    setState(address, u"held"_s, isHeld ? "yes" : "");
+}
+
+bool FakeNodes::takeWasContacted() const
+{
+    return QFile::remove(m_folder.filePath(u"contacted"_s));
+}
+
+void FakeNodes::setState(const QString &address, const QString &name,
+                         const QByteArray &content) const
+{
+    const QString path = m_folder.filePath(address + u'.' + name);
+    if (content.isEmpty())
+        QFile::remove(path);
+    else if (!writeFile(path, content + '\n', kPublicFileMode))
+        qFatal("cannot write %s", qPrintable(path));
+}
+
+} // namespace das::test

@@ -1,0 +1,46 @@
+#pragma once
+
+#include "cluster/nodehistory.h"
+#include "work/clusterwork.h"
+
+#include <QTemporaryDir>
+
+namespace das::test {
+
+/// Puts stand-ins for ssh and ansible-playbook first in PATH. They print what node.sh would print,
+/// so a deployment runs without any host. Nodes are identified by their address. At first, every
+/// node is reachable, has the unchanged product, and is stopped.
+class FakeNodes {
+public:
+    FakeNodes();
+    ~FakeNodes();
+    Q_DISABLE_COPY_MOVE(FakeNodes)
+
+    /// Tells the nodes which files and which backup to report once they are installed.
+    void expectDeployment(const ClusterWork &work) const;
+    /// Simulates running servers that have not read their files yet. Call expectDeployment() first.
+    void runWithOutdatedFiles(const ClusterPlan &plan) const;
+    /// Simulates a node that belongs to the cluster, although `plan` no longer has it.
+    void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
+    /// Adds `lines` to the output of `node.sh status`.
+    void addStatus(const QString &address, const QByteArray &lines) const;
+
+    /// Makes a command of node.sh print `output` and fail. An empty `output` ends the failure.
+    void setFailure(const QString &address, const QString &command, const QByteArray &output) const;
+    void setSshError(const QString &address, const QByteArray &message) const;
+    void setUnknownKey(const QString &address, const QByteArray &fingerprint) const;
+    /// Makes `node.sh start` wait for as long as `isHeld` is true.
+    void setStartHeld(const QString &address, bool isHeld) const;
+
+    /// Returns true if ssh has run since the last call.
+    bool takeWasContacted() const;
+
+private:
+    /// Writes the state file "ADDRESS.NAME", or removes it if `content` is empty.
+    void setState(const QString &address, const QString &name, const QByteArray &content) const;
+
+    QTemporaryDir m_folder;
+    QByteArray m_originalPath;
+};
+
+} // namespace das::test
