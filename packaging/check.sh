@@ -9,7 +9,7 @@ export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing serve
 
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
-    shellcheck -x packaging/*.sh packaging/clean/* tests/realcluster/*.sh
+    shellcheck -x packaging/*.sh packaging/clean/* tests/realcluster/*.sh tests/hosts/*.sh
 }
 
 # Checks on real servers that the connection tests and validation rules agree with the products' own clients.
@@ -43,6 +43,21 @@ packages() {
     sh packaging/package.sh
     sh packaging/checkpackage.sh
     sh packaging/trypackage.sh
+}
+
+# Deploys to simulated hosts without Python. The other tests use Debian's Ansible, so this step uses a current one:
+# 2.19 is the newest series that runs on the Python 3.11 of Debian 12.
+hosts() {
+    version=2.19.15
+    venv=build/ansible-$version
+    if [ ! -x "$venv/bin/ansible-playbook" ]; then
+        /usr/bin/python3 -m venv "$venv"
+        "$venv/bin/pip" install --quiet "ansible-core==$version"
+    fi
+    as_root=
+    [ "$(id -u)" -eq 0 ] || as_root=sudo
+    # The time limit only ends a test that hangs.
+    $as_root timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup --ansible "$venv/bin"
 }
 
 # Checks that a second build gives identical packages.
@@ -101,6 +116,6 @@ run style
 run cluster
 # The steps "packages", "pair" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
 build_with asan das_unit_tests >build/ahead.log 2>&1 &
-run packages pair slow
+run packages hosts pair slow
 wait $! || { cat build/ahead.log; exit 1; }
 run sanitizers lint

@@ -1,0 +1,248 @@
+"""Simulates SSH hosts on this computer, in a network that has no route to anything else.
+
+Each host has its own mounts, processes, name, /usr/bin, /etc, /opt and sshd. The user "admin" signs in and may use sudo, and the
+user "wso2" owns the servers. java.sh replaces the server. A script must call enter_namespaces() first. It needs root, OpenSSH,
+sudo, iproute2 and openssl.
+"""
+
+import json
+import os
+import pathlib
+import re
+import select
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+import termios
+import threading
+import time
+
+ADMIN_PASSWORD = 'Sesame42'
+ADMIN_ID = 2001
+OWNER_ID = 2002
+SUDO_WITHOUT_PASSWORD = 'admin ALL=(ALL) NOPASSWD: ALL'
+SERVICES_ADDRESS = '192.0.2.2'
+SERVICE_PORTS = (80, 2181, 3306, 9000, 50010, 60000, 60010, 60020)
+SHARED_ETC_FILES = 'pam.d security login.defs ld.so.cache nsswitch.conf localtime shells os-release alternatives profile sudo.conf'
+
+# A host sees the folder of the lab as /srv, and all programs of this computer in /srv/real.
+BOOT_SCRIPT = '''set -e
+mount --rbind "$WORK" /srv
+for folder in opt etc run tmp var/tmp; do mount --rbind "/srv/hosts/$NAME/$folder" "/$folder"; done
+mount -t proc proc /proc
+mount -t tmpfs none /usr/local
+hostname "$NAME"
+mount --bind "/srv/$PROGRAMS" /usr/bin
+exec /usr/sbin/sshd -D -e -f /etc/sshd.conf
+'''
+SSHD_SETTINGS = '''HostKey /etc/hostkey
+AuthorizedKeysFile /srv/authorized_keys
+PidFile none
+StrictModes no
+UsePAM no
+PasswordAuthentication no
+KbdInteractiveAuthentication no
+Subsystem sftp /usr/lib/openssh/sftp-server
+'''
+
+
+def run(*words, **options):
+    """Runs a command and returns its output. Raises an exception if it fails."""
+    return subprocess.run([str(word) for word in words], check=True, stdout=subprocess.PIPE, text=True, **options).stdout
+
+
+def enter_namespaces():
+    """Runs the script again with its own network, mounts and processes, which all end with it. Returns an empty folder there."""
+    if 'DAS_LAB_FOLDER' in os.environ:
+        return pathlib.Path(os.environ.pop('DAS_LAB_FOLDER'))
+    if os.getuid() != 0:
+        sys.exit('Run this as root: the simulated hosts need namespaces and several users.')
+    with tempfile.TemporaryDirectory(prefix='lab') as folder:
+        os.chmod(folder, 0o755)
+        # The shell is the first process, so that it collects the exit codes of orphaned processes.
+        command = ['unshare', '--net', '--mount', '--pid', '--uts', '--fork', '--mount-proc', '--kill-child',
+                   'sh', '-c', '"$@"; exit', '-', sys.executable, '-B', *sys.argv]
+        sys.exit(subprocess.call(command, env=dict(os.environ, DAS_LAB_FOLDER=folder)))
+
+
+def process_ids():
+    return [int(name) for name in os.listdir('/proc') if name.isdigit()]
+
+
+class Host:
+    """A host that accepts SSH connections as soon as it is constructed. `sudoers` contains the sudo rules for "admin"."""
+
+    def __init__(self, lab, has_python=False, sudoers=SUDO_WITHOUT_PASSWORD):
+        self.name = f'n{len(lab.hosts) + 1}'
+        self.address = f'192.0.2.{len(lab.hosts) + 11}'
+        self.root = lab.work / 'hosts' / self.name
+        self.installation = self.root / 'opt/das'
+        self._create_folders()
+        self._create_etc(lab, sudoers)
+        self._boot(lab, lab.program_folder(has_python))
+        lab.hosts.append(self)
+
+    def _create_folders(self):
+        for folder in ('opt/java/bin', 'opt/root', 'opt/admin', 'opt/wso2', 'run/sshd', 'tmp', 'var/tmp'):
+            (self.root / folder).mkdir(parents=True)
+        for folder in ('tmp', 'var/tmp'):
+            (self.root / folder).chmod(0o1777)
+        os.chown(self.root / 'opt/admin', ADMIN_ID, ADMIN_ID)
+        os.chown(self.root / 'opt/wso2', OWNER_ID, OWNER_ID)
+        java = self.root / 'opt/java/bin/java'
+        shutil.copy(pathlib.Path(__file__).with_name('java.sh'), java)
+        java.chmod(0o755)
+
+    def _create_etc(self, lab, sudoers):
+        etc = self.root / 'etc'
+        run('cp', '-a', lab.work / 'etc', etc)
+        run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', etc / 'hostkey')
+        (etc / 'hosts').write_text(f'127.0.0.1 localhost {self.name}\n')
+        (etc / 'sshd.conf').write_text(f'ListenAddress {self.address}\n{SSHD_SETTINGS}')
+        (etc / 'sudoers').write_text(f'root ALL=(ALL) ALL\n{sudoers}\n')
+        (etc / 'sudoers').chmod(0o440)
+
+    def _boot(self, lab, programs):
+        run('ip', 'addr', 'add', f'{self.address}/32', 'dev', 'lo')
+        log_path = self.root / 'sshd.log'
+        with open(log_path, 'w') as log:
+            self._process = subprocess.Popen(
+                ['unshare', '--mount', '--pid', '--uts', '--fork', '--kill-child', 'sh', '-c', BOOT_SCRIPT],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                env=dict(PATH='/usr/bin:/usr/sbin', WORK=lab.work, NAME=self.name, PROGRAMS=programs.name))
+        while 'listening' not in log_path.read_text():
+            if self._process.poll() is not None:
+                raise RuntimeError(f'The host {self.name} failed to start: {log_path.read_text()}')
+            time.sleep(0.05)
+
+    def server_pid(self):
+        """Returns the ID that the server's process has outside the host, or None if no server runs."""
+        namespace = os.readlink(f'/proc/{self._process.pid}/ns/pid_for_children')
+        for pid in sorted(process_ids()):
+            try:
+                is_server = b'-Dcarbon.home=' in pathlib.Path(f'/proc/{pid}/cmdline').read_bytes()
+                if is_server and os.readlink(f'/proc/{pid}/ns/pid') == namespace:
+                    return pid
+            except OSError:  # The process has ended meanwhile.
+                pass
+        return None
+
+    def database_user(self):
+        """Returns the first database user in the installed configuration, or None if nothing is installed."""
+        path = self.installation / 'repository/conf/datasources/master-datasources.xml'
+        return re.search('<username>(.*?)<', path.read_text()).group(1) if path.is_file() else None
+
+
+class Lab:
+    """The administrator's computer, with an SSH key and a sample plan that `program` has written.
+
+    `ansible_folder` contains ansible-playbook. If it is None, the system's Ansible is used.
+    """
+
+    def __init__(self, work, program, ansible_folder=None):
+        self.work = work
+        self.program = os.path.abspath(program)
+        self.hosts = []
+        search_path = [os.path.abspath(ansible_folder)] if ansible_folder else []
+        self.environment = dict(PATH=':'.join([*search_path, '/usr/bin', '/usr/sbin']), HOME=f'{work}/me', TMPDIR=f'{work}/me',
+                                LC_ALL='C.UTF-8', DAS_SETUP_MYSQL_PASSWORD='mysql-secret', DAS_SETUP_SVN_PASSWORD='svn-secret')
+        os.umask(0o022)
+        for folder in ('members', 'me/.ssh', 'plan', 'etc', 'real', 'own-etc'):
+            (work / folder).mkdir(parents=True)
+        (work / 'members').chmod(0o777)
+        run('mount', '--bind', '/usr/bin', work / 'real')
+        self._create_etc_template()
+        self._create_ssh_key()
+        self._start_services()
+        run(self.program, 'sample', '--out', work / 'plan', env=self.environment)
+
+    def _create_etc_template(self):
+        etc = self.work / 'etc'
+        run('cp', '-a', *filter(os.path.exists, (f'/etc/{name}' for name in SHARED_ETC_FILES.split())), etc)
+        password_hash = run('openssl', 'passwd', '-6', ADMIN_PASSWORD).strip()
+        (etc / 'passwd').write_text('root:x:0:0::/opt/root:/bin/sh\nsshd:x:101:65534::/run/sshd:/bin/false\n'
+                                    f'admin:x:{ADMIN_ID}:{ADMIN_ID}::/opt/admin:/bin/bash\n'
+                                    f'wso2:x:{OWNER_ID}:{OWNER_ID}::/opt/wso2:/bin/sh\n')
+        (etc / 'shadow').write_text(f'root:*:19000::::::\nwso2:*:19000::::::\nadmin:{password_hash}:19000::::::\n')
+        (etc / 'group').write_text(f'root:x:0:\ntty:x:5:\nadmin:x:{ADMIN_ID}:\nwso2:x:{OWNER_ID}:\n')
+
+    def _create_ssh_key(self):
+        run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', self.work / 'me/.ssh/id_ed25519')
+        shutil.copy(self.work / 'me/.ssh/id_ed25519.pub', self.work / 'authorized_keys')
+        # SSH ignores $HOME and reads the home folder from /etc/passwd.
+        (self.work / 'own-etc/passwd').write_text(f'root:x:0:0::{self.work}/me:/bin/sh\n')
+        run('mount', '--bind', self.work / 'own-etc/passwd', '/etc/passwd')
+
+    def _start_services(self):
+        """Accepts connections on the ports of the plan's databases and other services, so that the host checks pass."""
+        run('ip', 'link', 'set', 'lo', 'up')
+        run('ip', 'addr', 'add', f'{SERVICES_ADDRESS}/32', 'dev', 'lo')
+        listeners = [socket.create_server((SERVICES_ADDRESS, port), backlog=500) for port in SERVICE_PORTS]
+
+        def accept_forever():
+            while True:
+                for listener in select.select(listeners, [], [])[0]:
+                    listener.accept()[0].close()
+
+        threading.Thread(target=accept_forever, daemon=True).start()
+
+    def program_folder(self, has_python):
+        """Returns the folder that a host mounts as /usr/bin."""
+        folder = self.work / ('bin-with-python' if has_python else 'bin-without-python')
+        if not folder.exists():
+            folder.mkdir()
+            for name in os.listdir('/usr/bin'):
+                if has_python or not name.startswith(('python', 'pypy')):
+                    (folder / name).symlink_to(f'/srv/real/{name}')
+        return folder
+
+    def write_plan(self, database_user):
+        """Writes a plan with one node on each host, and returns its path. Another `database_user` changes every node."""
+        folder = self.work / 'plan'
+        driver = folder / 'mysql-connector-java-5.1.49.jar'
+        driver.write_text('driver')
+        plan = json.loads((folder / 'sample.dasplan').read_text())
+        plan['nodes'] = [dict(id=host.name, ip=host.address, home='/opt/das', port=4000, portOffset=0, database=f'das{host.name}',
+                              roles=['receiver', 'indexer', 'analyzer', 'dashboard'] if index < 2 else ['indexer'],
+                              hostName=f'{host.name}.example', managementHostName=f'mgt.{host.name}.example')
+                         for index, host in enumerate(self.hosts)]
+        plan.update(pattern='custom', hosts=dict.fromkeys(plan['hosts'], SERVICES_ADDRESS),
+                    spark=dict(masterCount=1, symbolicLink='/opt/link'))
+        plan['connections']['main'].update(host=SERVICES_ADDRESS, user=database_user, driverJar=str(driver))
+        plan['deploymentSync'].update(url=f'http://{SERVICES_ADDRESS}/svn/das', autoCommitNode=self.hosts[0].name)
+        (folder / 'lab.dasplan').write_text(json.dumps(plan, indent=1))
+        return folder / 'lab.dasplan'
+
+    def run_setup(self, command, plan, *options, typed_password=None):
+        """Runs a das-setup command as "admin" with the owner "wso2", and returns a CompletedProcess with all output in `stdout`.
+
+        With `typed_password`, the program runs in a terminal, and each password prompt gets that answer.
+        """
+        settings = self.work / 'plan/settings.yml'
+        settings.write_text(json.dumps(dict(das_free_megabytes=1, das_java_home='/opt/java')))
+        words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys', '--no-databases',
+                 '--settings', str(settings), *options]
+        if typed_password:
+            return self._run_in_terminal(words, typed_password)
+        return subprocess.run(words, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, errors='replace')
+
+    def _run_in_terminal(self, words, password):
+        master, terminal = os.openpty()
+        process = subprocess.Popen(['setsid', '--ctty', *words], env=self.environment, stdin=terminal, stdout=terminal, stderr=terminal)
+        os.close(terminal)
+        output = b''
+        try:
+            while chunk := os.read(master, 65536):
+                output += chunk
+                if re.search(rb'(?i)password[^\n]*: *\Z', output):
+                    # The program discards pending input when it turns the echo off.
+                    while termios.tcgetattr(master)[3] & termios.ECHO and process.poll() is None:
+                        time.sleep(0.05)
+                    os.write(master, password.encode() + b'\n')
+        except OSError:  # Linux reports an error when the program has closed the terminal.
+            pass
+        os.close(master)
+        return subprocess.CompletedProcess(words, process.wait(), output.decode(errors='replace').replace('\r', ''))

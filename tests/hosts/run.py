@@ -1,0 +1,76 @@
+"""Deploys to a simulated host without Python, and undoes the deployment. Run it as root.
+
+Each scenario runs in its own namespaces; see lab.py.
+"""
+
+import argparse
+import os
+import subprocess
+import sys
+
+import lab
+
+
+def expect(condition, expectation, result):
+    """Ends the scenario with the output of das-setup unless the condition holds."""
+    if not condition:
+        sys.exit(f'{result.stdout}\nFAILED: expected that {expectation}. The exit code was {result.returncode}.')
+
+
+def deploy(computer, host, database_user, password=None):
+    """Deploys a plan with that database user, verifies the host, and returns the path of the plan."""
+    plan = computer.write_plan(database_user)
+    result = computer.run_setup('deploy', plan, typed_password=password)
+    expect(result.returncode == 0, 'the deployment succeeds', result)
+    expect(host.database_user() == database_user, 'the host has the configuration of the plan', result)
+    expect(host.server_pid(), 'the server runs', result)
+    expect(os.stat(f'/proc/{host.server_pid()}').st_uid == lab.OWNER_ID, 'the server runs as the owner', result)
+    owners = {path.lstat().st_uid for path in [host.installation, *host.installation.rglob('*')]}
+    expect(owners == {lab.OWNER_ID}, 'all installed files belong to the owner', result)
+    expect(lab.ADMIN_PASSWORD not in result.stdout, 'the output does not contain the sudo password', result)
+    return plan
+
+
+def undo_first_deployment(computer, host, plan, password=None):
+    result = computer.run_setup('undo', plan, '--yes', typed_password=password)
+    expect(result.returncode == 0, 'the undo succeeds', result)
+    expect(not host.server_pid(), 'the server has stopped', result)
+    expect(not host.installation.exists(), 'the installation folder is gone', result)
+    expect(not (host.root / 'opt/link').is_symlink(), 'the symbolic link for Spark is gone', result)
+
+
+def sudo_without_password(computer):
+    host = lab.Host(computer)
+    plan = deploy(computer, host, 'alice')
+    deploy(computer, host, 'bob')
+    result = computer.run_setup('undo', plan, '--yes')
+    expect(result.returncode == 0 and host.database_user() == 'alice', 'the undo restores the first configuration', result)
+    expect(host.server_pid(), 'the server runs again, as it did before the second deployment', result)
+    undo_first_deployment(computer, host, plan)
+
+
+def sudo_with_terminal_and_password(computer):
+    host = lab.Host(computer, sudoers='Defaults requiretty\nadmin ALL=(ALL) ALL')
+    plan = deploy(computer, host, 'alice', lab.ADMIN_PASSWORD)
+    undo_first_deployment(computer, host, plan, lab.ADMIN_PASSWORD)
+
+
+SCENARIOS = {scenario.__name__: scenario for scenario in (sudo_without_password, sudo_with_terminal_and_password)}
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('program', metavar='DAS-SETUP')
+    parser.add_argument('--ansible', metavar='DIR', help="the folder with ansible-playbook (default: the system's)")
+    parser.add_argument('--scenario', choices=SCENARIOS, help='runs only this scenario')
+    arguments = parser.parse_args()
+    if arguments.scenario:
+        SCENARIOS[arguments.scenario](lab.Lab(lab.enter_namespaces(), arguments.program, arguments.ansible))
+        print(f'passed: {arguments.scenario}')
+        return 0
+    exit_codes = [subprocess.call([sys.executable, '-B', *sys.argv, '--scenario', name]) for name in SCENARIOS]
+    return 1 if any(exit_codes) else 0
+
+
+if __name__ == '__main__':
+    sys.exit(main())
