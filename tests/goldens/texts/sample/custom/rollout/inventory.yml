@@ -12,6 +12,8 @@ all:
           ansible_host: "192.0.2.23"
         evaluation2:
           ansible_host: "192.0.2.24"
+      vars:
+        ansible_become: "{{ das_user | length > 0 }}"
     das_first:
       hosts:
         intake1: {}

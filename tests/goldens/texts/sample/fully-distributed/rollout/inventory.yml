@@ -18,6 +18,8 @@ all:
           ansible_host: "192.0.2.25"
         dashboard:
           ansible_host: "192.0.2.26"
+      vars:
+        ansible_become: "{{ das_user | length > 0 }}"
     das_first:
       hosts:
         receiver1: {}

@@ -8,6 +8,8 @@ all:
           ansible_host: "192.0.2.217"
         node2:
           ansible_host: "192.0.2.218"
+      vars:
+        ansible_become: "{{ das_user | length > 0 }}"
     das_first:
       hosts:
         node1: {}

@@ -1,32 +1,31 @@
 ---
-# Yours: DAS Setup writes this file once. What differs on one host goes into host_vars/HOST/settings.yml, as does
-# a connection of its own (ansible_port, ansible_user).
+# This file is yours: DAS Setup creates it once and does not replace it. Put the settings of a single host, such as ansible_port or
+# ansible_user, into host_vars/HOST/settings.yml.
 
-# The account that owns the homes and runs the servers. Ansible then becomes root for the files and this account for
-# the servers. Empty: everything is done as the account that Ansible logs in as. If that is root, each server runs as
-# the owner of its installation folder.
-das_user: ""
+# The user who owns the installation folders and runs the servers; by default, ssh.owner of the plan. Ansible then becomes root.
+# If this is empty, the SSH user does everything. If that is root, each server runs as the owner of its installation folder.
+das_user: "{{ das_owner }}"
 
-# JAVA_HOME of the servers; empty: as the account has it.
+# JAVA_HOME of the servers. If this is empty, the Java of the user who runs the server is used.
 das_java_home: ""
 das_java_versions: ["1.7", "1.8"]
 
-# The zip of the stock pack on this computer: it is unpacked where a home is missing. Empty: every home has to be there.
+# The product pack (the zip from WSO2) on this computer. It is unpacked where an installation folder is missing.
 das_pack_zip: ""
 
-# Whether a host has to pass das-setup/check.sh of its bundle before any host is changed.
+# Whether memory, names, ports and connections are checked on every host before any host is changed. Java is always checked.
 das_check_hosts: true
 
-# The servers become services where systemd runs the hosts: a reboot brings them back. That is for root to do.
+# Whether the servers become systemd services, which start again after a reboot. This needs root.
 das_service: true
 
-# What must be free where the homes are.
+# The disk space that must be free for each installation folder.
 das_free_megabytes: 1024
 
-# The names of the plan, as a block in the hosts file: for root to write. Not needed where DNS knows them.
-# The block also gets the name of the host itself, if that name does not resolve.
+# Whether the names of the plan are added to the hosts file. This needs root, and is not necessary if DNS resolves the names.
+# The name of the host itself is added too if it does not resolve.
 das_manage_hosts: true
 das_hosts_file: /etc/hosts
 
-# Seconds for a server to join the cluster, to finish its start or to stop.
+# The number of seconds that a server may take to start, to join the cluster, or to stop.
 das_timeout: 600

@@ -6,11 +6,6 @@ das_roles:
   - "indexer"
 das_home: "/home/intake1/wso2das-3.0.0"
 das_address: "192.0.2.21:4000"
-das_own:
-  address: "192.0.2.21"
-  home: "/home/intake1/wso2das-3.0.0"
-  domain: "wso2.qa.das.domain"
-das_start: "sh bin/wso2server.sh start -DdisableAnalyticsEngine=true -DdisableAnalyticsExecution=true -DdisableAnalyticsSparkCtx=true"
 das_unit: "das-intake1"
 das_ports:
   - "4000/tcp from cluster: Cluster membership (Hazelcast)"

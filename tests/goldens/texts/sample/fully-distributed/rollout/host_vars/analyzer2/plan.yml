@@ -5,11 +5,6 @@ das_roles:
   - "analyzer"
 das_home: "/home/das/wso2das-3.0.0"
 das_address: "192.0.2.23:4000"
-das_own:
-  address: "192.0.2.23"
-  home: "/home/das/wso2das-3.0.0"
-  domain: "wso2.qa.das.domain"
-das_start: "sh bin/wso2server.sh -analyzerNode start"
 das_unit: "das-analyzer2"
 das_ports:
   - "4000/tcp from cluster: Cluster membership (Hazelcast)"

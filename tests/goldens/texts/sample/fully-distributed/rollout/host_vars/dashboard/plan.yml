@@ -5,11 +5,6 @@ das_roles:
   - "dashboard"
 das_home: "/home/dashboard/wso2das-3.0.0"
 das_address: "192.0.2.26:4000"
-das_own:
-  address: "192.0.2.26"
-  home: "/home/dashboard/wso2das-3.0.0"
-  domain: "wso2.qa.das.domain"
-das_start: "sh bin/wso2server.sh start"
 das_unit: "das-dashboard"
 das_ports:
   - "4000/tcp from cluster: Cluster membership (Hazelcast)"

@@ -5,11 +5,6 @@ das_roles:
   - "indexer"
 das_home: "/home/indexer2/wso2das-3.0.0"
 das_address: "192.0.2.25:4000"
-das_own:
-  address: "192.0.2.25"
-  home: "/home/indexer2/wso2das-3.0.0"
-  domain: "wso2.qa.das.domain"
-das_start: "sh bin/wso2server.sh -indexerNode start"
 das_unit: "das-indexer2"
 das_ports:
   - "4000/tcp from cluster: Cluster membership (Hazelcast)"

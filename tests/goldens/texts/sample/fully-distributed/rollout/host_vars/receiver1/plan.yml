@@ -5,11 +5,6 @@ das_roles:
   - "receiver"
 das_home: "/home/receiver1/wso2das-3.0.0"
 das_address: "192.0.2.205:4000"
-das_own:
-  address: "192.0.2.205"
-  home: "/home/receiver1/wso2das-3.0.0"
-  domain: "wso2.qa.das.domain"
-das_start: "sh bin/wso2server.sh -receiverNode start"
 das_unit: "das-receiver1"
 das_ports:
   - "4000/tcp from cluster: Cluster membership (Hazelcast)"

@@ -8,11 +8,6 @@ das_roles:
   - "dashboard"
 das_home: "/home/das/wso2das-3.0.0"
 das_address: "192.0.2.217:4000"
-das_own:
-  address: "192.0.2.217"
-  home: "/home/das/wso2das-3.0.0"
-  domain: "wso2.qa.das.domain"
-das_start: "sh bin/wso2server.sh start"
 das_unit: "das-node1"
 das_ports:
   - "4000/tcp from cluster: Cluster membership (Hazelcast)"

@@ -1,6 +1,0 @@
-a37978115b8a8514ac94e690c5a95f5c1c093662b6e415d2849281b1cd8e6ffb  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
-a37978115b8a8514ac94e690c5a95f5c1c093662b6e415d2849281b1cd8e6ffb  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-5f0a8c3bb70c1399d38c63fb004d18256171a11df063ded69979493de7efafc3  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-45cbf539580c8ba178d7b308b450fa220fece169195857133c89a915cab6d9cf  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
-5f0a8c3bb70c1399d38c63fb004d18256171a11df063ded69979493de7efafc3  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-9909b748816479103ec53f003ddacbd8faa4fb93c786460e9477bc8d4c40a6fc  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh

@@ -1,6 +1,0 @@
-df6e8557bd1c8011ba0a152c84153ab8f5674f26e85f09e544687daaaaebd72b  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
-df6e8557bd1c8011ba0a152c84153ab8f5674f26e85f09e544687daaaaebd72b  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-d9fae8f334b885caa93a8214d0044ff151bb2e142150e4aa6c1bc533195864ae  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-0d6f70924ce4f724597fadabe9f9558f74cf367bd05f3d96871a026a45121c9f  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
-d9fae8f334b885caa93a8214d0044ff151bb2e142150e4aa6c1bc533195864ae  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-6182481970d02f120f174c74c632fb4d39728dd28d478e6b166c476497b7cba4  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh

@@ -1,6 +1,0 @@
-17c1b06e6b7cd70471c23d69daf239a4feb0776b9d15d9ab7dd91500d0b7d8ce  sample/fully-distributed/rollout/bundles/dashboard.service.sh
-18713d26e2e13c0a074dc3dcf032c27e757bcc04995cc8b64ab1c6805d538f8e  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
-beef6d007d1c664c8d02d6c10120a601e6aae57de2d804258b8c20a431310746  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-1bb9c127bb03256dee5e4c2ab725f7b687111c9101ef3115b938da418b58cf85  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
-beef6d007d1c664c8d02d6c10120a601e6aae57de2d804258b8c20a431310746  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-be0e73ec0d399a75bf76e1353aa02782559f30dd6b1ef9f042b9a3ed1311bfb9  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh

@@ -1,6 +1,0 @@
-24ee0911f9a295b0be3dbc58d1f705551549214ac137b85304ec8bc5f812ce8f  sample/fully-distributed/rollout/bundles/indexer1.service.sh
-24ee0911f9a295b0be3dbc58d1f705551549214ac137b85304ec8bc5f812ce8f  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
-4ad9f93457f149fe7aa7fbc863a6cacb28ceb9f23aec2ef3968070a2fc5a7d65  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-3171206ad85baae840c574aeccab195e2718ccccc61360e88300f02d78f907b7  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
-4ad9f93457f149fe7aa7fbc863a6cacb28ceb9f23aec2ef3968070a2fc5a7d65  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-21fab5fdc47dbd1f2bee077a4823144877bf581d6126275c4e9b13cba5d08629  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh

@@ -1,6 +1,0 @@
-22357b2f138cd05f98c0a248eefbeb3342c2ef6e23f8debfe8fb78b1c1ebcaa6  sample/fully-distributed/rollout/bundles/indexer2.service.sh
-22357b2f138cd05f98c0a248eefbeb3342c2ef6e23f8debfe8fb78b1c1ebcaa6  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
-e19cfb64ced3e18631a701b2f080f3cdab9ab632f422ee7249597ec14711ff41  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-73cc7dfee4d3481e30f5b01246430c611f6b5c9031dc77dd835c32653421f822  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
-e19cfb64ced3e18631a701b2f080f3cdab9ab632f422ee7249597ec14711ff41  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-9ff747b5e13a5ecf80313ec753377fc50d92d1635c55aece7c02060bd476c932  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh

@@ -1,6 +1,0 @@
-9f23a074ab8cb495c831e33274b8a3fdcc2950b42ad7d1b81babe17450b0d3a6  sample/fully-distributed/rollout/bundles/receiver1.service.sh
-9f23a074ab8cb495c831e33274b8a3fdcc2950b42ad7d1b81babe17450b0d3a6  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
-0d83eb2b65f77d83f0b6c41214f4107499ad151865337541e8256455d64a3907  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-e29db55b2ac7a0b8fbd78f842674dba4f7ea51f9abeada60a1b224bf8e77f96a  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
-0d83eb2b65f77d83f0b6c41214f4107499ad151865337541e8256455d64a3907  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-cb34eb2738a3fff5a29cc509c320264c740a3fb29bad89247657e8bd01e5c244  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh

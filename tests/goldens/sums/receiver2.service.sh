@@ -1,6 +1,0 @@
-f4cb82b5c674584519389d35b905c245ec07ee94711e1f1dc4ddd6037022f2f5  sample/fully-distributed/rollout/bundles/receiver2.service.sh
-f4cb82b5c674584519389d35b905c245ec07ee94711e1f1dc4ddd6037022f2f5  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
-91e0c2df7f9e6a37df292ef66ed69acdd5a56efb4b8f1549b63ee29e625566c7  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-bd7772028d5b22b87ed997ad9120e71046b34abf87cf1125b72d88438b8445cc  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
-91e0c2df7f9e6a37df292ef66ed69acdd5a56efb4b8f1549b63ee29e625566c7  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-f5f3972e1276452c5c0d67fc62213f643a6415bb718953a0b777b81848350844  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh
