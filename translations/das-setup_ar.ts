@@ -51,10 +51,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: لا يوجد اختبار باسم %1؛ استخدم %2</translation>
     </message>
-    <message>
-        <source>--timeout: %1 is not valid; enter 0 to 3600 seconds</source>
-        <translation>--timeout: %1 ليس عدد ثوانٍ بين 0 و3600</translation>
-    </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
         <translation>
@@ -151,10 +147,6 @@
         <translation>سيكتب كل من %1 و%2 هنا؛ حدّد لكل منهما مجلد تثبيت خاصًا به</translation>
     </message>
     <message>
-        <source>an earlier deployment was interrupted; run das-setup restore first</source>
-        <translation>انقطعت هنا عملية تطبيق سابقة؛ شغّل das-setup restore أولًا</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>أُوقفت العملية؛ لم يُكتب شيء</translation>
     </message>
@@ -169,10 +161,6 @@
     <message>
         <source>cannot be removed</source>
         <translation>تتعذر إزالته</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup restore here to see the differences</source>
-        <translation>عُدّل بعد انقطاع عملية تطبيق هنا؛ شغّل das-setup restore على مجلد التثبيت وراجع الفرق</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -3692,24 +3680,12 @@
         <translation>فُهم أحد خيارات عنوان URL لـ JDBC على أنه اسم قاعدة البيانات: علامة «?» ناقصة</translation>
     </message>
     <message>
-        <source>Deploy the plan again: das-setup apply</source>
-        <translation>اكتب عنوان URL من جديد بواسطة das-setup apply</translation>
-    </message>
-    <message>
         <source>A database is missing</source>
         <translation>إحدى قواعد البيانات غير موجودة</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
         <translation>أنشئها: يعرض das-setup databases أوامر SQL</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
-        <translation>جرّب الحساب بواسطة das-setup probe؛ وقارن مصدر البيانات مع cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup probe on this node</source>
-        <translation>تحقق من عنوانه ومنفذه وجدار الحماية بتشغيل das-setup probe على هذه العقدة</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3788,10 +3764,6 @@
         <translation>تعذر الاتصال بقاعدة بيانات أحد المخازن</translation>
     </message>
     <message>
-        <source>Read the SQL message in this line. Run das-setup probe on this node</source>
-        <translation>اقرأ رسالة SQL في السطر؛ وجرّب das-setup probe على هذه العقدة</translation>
-    </message>
-    <message>
         <source>The HBase datasource is not valid</source>
         <translation>مصدر بيانات HBase غير معرّف كما يتوقعه المخزن</translation>
     </message>
@@ -3804,20 +3776,12 @@
         <translation>يتعذر الوصول إلى HBase</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup probe on this node</source>
-        <translation>تحقق من أن اسم كل مضيف HBase وZooKeeper يتحول إلى عنوان على هذه العقدة، وشغّل das-setup probe هناك</translation>
-    </message>
-    <message>
         <source>The HDFS datasource is not valid</source>
         <translation>مصدر بيانات HDFS غير معرّف كما يتوقعه نظام الملفات</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
         <translation>يتعذر الوصول إلى HDFS</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup probe on this node</source>
-        <translation>تحقق من اسم NameNode ومنفذه على هذه العقدة بواسطة das-setup probe</translation>
     </message>
     <message>
         <source>A record store could not be created</source>
@@ -3894,10 +3858,6 @@
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
         <translation>تُعطى العقد الأخرى العنوان 127.0.0.1 للوصول إلى هذه العقدة</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup apply</source>
-        <translation>اضبط localMemberHost على عنوان العقدة: يفعل das-setup apply ذلك</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
@@ -4112,16 +4072,8 @@
         <translation>تعذر إنشاء المجلد في مستودع Subversion</translation>
     </message>
     <message>
-        <source>Check the user&apos;s permission to commit with das-setup probe</source>
-        <translation>تحقق من صلاحية الحساب للإيداع بواسطة das-setup probe</translation>
-    </message>
-    <message>
         <source>Artifacts could not be checked out from Subversion</source>
         <translation>تعذر جلب عناصر النشر من Subversion</translation>
-    </message>
-    <message>
-        <source>Test the user with das-setup probe. After a conflict, empty deployment/server and restart the server</source>
-        <translation>جرّب الحساب بواسطة das-setup probe؛ وعند وجود تعارض أفرغ deployment/server وأعد التشغيل</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
@@ -4378,10 +4330,6 @@
     <message>
         <source>the node that commits</source>
         <translation>عقدة مع AutoCommit</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup apply</source>
-        <translation>اضبط AutoCommit على false على هذه العقدة: das-setup apply</translation>
     </message>
     <message>
         <source>No artifacts committed to Subversion yet</source>
@@ -4731,10 +4679,6 @@
         <translation>أحد المفاتيح غير معروف؛ استخدم %1 و%2</translation>
     </message>
     <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup restore</source>
-        <translation>؛ وتعذرت استعادة بعض الملفات (%1): يستعيدها das-setup restore بعد زوال السبب</translation>
-    </message>
-    <message>
         <source>is damaged: the list of saved files is empty</source>
         <translation>تالف: لا يذكر أيًا من الملفات المحفوظة</translation>
     </message>
@@ -4745,10 +4689,6 @@
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
         <translation>يكتب das-setup آخر في مجلد التثبيت هذا، وهو العملية %1 على %2؛ أعد المحاولة بعد انتهائه. إذا لم توجد هذه العملية فاحذف %3</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup restore again</source>
-        <translation>؛ شغّل das-setup restore من جديد بعد زوال السبب</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
@@ -4765,10 +4705,6 @@
     <message>
         <source>Install the bundles</source>
         <translation>وضع كل رزمة على عقدتها</translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. apply.sh keeps a backup.</source>
-        <translation>انسخ ملف zip إلى العقدة، ثم نفّذ هذا عليها. يفحص apply.sh كل ملف ويحتفظ بنسخة احتياطية.</translation>
     </message>
     <message>
         <source>Encrypt the passwords</source>
@@ -5347,14 +5283,6 @@
         <translation>رئيس Spark الخارجي</translation>
     </message>
     <message>
-        <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
-        <translation>%1: سيكتب `das-setup apply` القيمة «%2»</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup apply` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: سيغيّر `das-setup apply` القيمة «%2» إلى «%3»</translation>
-    </message>
-    <message>
         <source>%1. Without this change, the node keeps working as now.</source>
         <translation>%1. إذا تُرك مجلد التثبيت كما هو فسيستمر في العمل كما يعمل الآن.</translation>
     </message>
@@ -5491,28 +5419,8 @@
         <translation>هذه فقط، مفصولة بفواصل: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>Stopping after the current step. Running servers keep running</source>
-        <translation>يجري الإيقاف بعد الخطوة الجارية؛ وتستمر الخوادم العاملة</translation>
-    </message>
-    <message>
-        <source>Password for sudo on the nodes (may be empty)</source>
-        <translation>كلمة مرور sudo على العقد، وتُترك فارغة إذا لم يطلبها</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --yes to confirm</source>
         <translation>لم يتغير شيء؛ يجيب --yes عن السؤال</translation>
-    </message>
-    <message>
-        <source>Deploys the plan over SSH and starts the nodes</source>
-        <translation>إعداد العقد وتشغيلها عبر SSH، بواسطة Ansible</translation>
-    </message>
-    <message>
-        <source>The SSH user. Default: from your SSH configuration</source>
-        <translation>الحساب المستخدم لتسجيل الدخول؛ وبدونه يُستخدم حساب إعداد SSH</translation>
-    </message>
-    <message>
-        <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
-        <translation>قيم أخرى لأدلة Ansible (playbooks)، كما في settings.yml الخاص بـ `das-setup ansible`</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
@@ -5871,18 +5779,6 @@
         <translation>Ansible، الذي ينفّذ العمل، غير مثبّت على هذا الحاسوب؛ نفّذ `sudo apt install ansible-core` أو `pipx install ansible-core`</translation>
     </message>
     <message>
-        <source>Its host key has changed: find out why. If the new key is correct, run ssh-keygen -R with its address</source>
-        <translation>مفتاح المضيف لديها مختلف عما كان: اعرف السبب؛ فإن كان ذلك صحيحًا، فنفّذ ssh-keygen -R مع عنوانها</translation>
-    </message>
-    <message>
-        <source>Sign in as a user who has your key there, and load the key with ssh-add</source>
-        <translation>سجّل الدخول بحساب لديه مفتاحك هناك، وحمّل المفتاح بواسطة ssh-add</translation>
-    </message>
-    <message>
-        <source>Enter the password for sudo</source>
-        <translation>أدخل كلمة المرور التي يطلبها sudo</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>تبقى كلمات المرور في %2 على %1 نصًا مكشوفًا</translation>
     </message>
@@ -5968,10 +5864,6 @@
             <numerusform>لا يعرف SSH %n مضيفًا بعد. هل تثق بهم؟</numerusform>
             <numerusform>لا يعرف SSH %n مضيف بعد. هل تثق بهم؟</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>--dry-run cannot be used with --back</source>
-        <translation>يخبر --dry-run عن التوزيع، لا عن --back</translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
@@ -6117,16 +6009,8 @@
         <translation>تبقى كما هي</translation>
     </message>
     <message>
-        <source>Its host key is unknown: sign in there once with ssh</source>
-        <translation>لا يعرف هذا الحاسوب مفتاح المضيف لديها بعد: سجّل الدخول إليها مرة واحدة بواسطة ssh</translation>
-    </message>
-    <message>
         <source>It is running again with its previous files</source>
         <translation>تعمل من جديد بملفاتها القديمة</translation>
-    </message>
-    <message>
-        <source>cannot be reached; its server would join again later: stop it there</source>
-        <translation>لا يمكن الوصول إليها؛ وعند عودتها ينضم خادمها من جديد: أوقفه هناك</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -6217,10 +6101,6 @@
         <translation>مرة واحدة، بصفة المستخدم الأعلى في HDFS، للحساب الذي يشغّل الخوادم. يجب أن يكون هو نفسه على كل عقدة، أو أن يُضبط HADOOP_USER_NAME للجميع.</translation>
     </message>
     <message>
-        <source>SSH could not connect: run ssh with its address to see the reason</source>
-        <translation>توقّف SSH قبل أن يتصل: شغّل ssh مع العنوان ليذكر السبب</translation>
-    </message>
-    <message>
         <source>%1: renamed, because it is no longer in the plan</source>
         <translation>%1: أُعيدت تسميته، إذ لم يعد في الخطة شيء بهذا الاسم</translation>
     </message>
@@ -6241,10 +6121,6 @@
         <translation>%1: لم يتغير إلا الرابط الرمزي إليه</translation>
     </message>
     <message>
-        <source>To start the stopped nodes again, run `das-setup rollout` with the previous plan</source>
-        <translation>تنفيذ `das-setup rollout` بالخطة السابقة يعيد ما بقي متوقفًا</translation>
-    </message>
-    <message>
         <source>cannot create a symbolic link to %1</source>
         <translation>لا يمكن إنشاء رابط رمزي إلى %1</translation>
     </message>
@@ -6263,10 +6139,6 @@
     <message>
         <source>Prepare each node</source>
         <translation>تجهيز كل عقدة</translation>
-    </message>
-    <message>
-        <source>To see what is missing, copy the bundle to the node and run its check.sh.</source>
-        <translation>لمعرفة ما ينقص، انسخ الرزمة إلى العقدة وشغّل check.sh الموجود فيها.</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6330,10 +6202,6 @@
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
         <translation>تُفحص كل العقد قبل تغيير أي منها. يُفك ضغط الحزمة حيث لا يوجد مجلد تثبيت. تُعَدّ كل العقد أو لا شيء منها؛ وتُنشأ قواعد البيانات والجداول الناقصة؛ ثم تبدأ العقد بترتيبها. حيث تعمل خوادم، يذكر الأمر ما يتغير على كل عقدة، ويعيد تشغيل ما يحتاج إلى ذلك واحدة بعد الأخرى؛ والعقدة التي لا تنضم تُستعاد ملفاتها القديمة. تُوقف العقد التي لم تعد في الخطة بعد موافقتك. يوقف Ctrl-C العملية بعد الخطوة الجارية، ويتابع الأمر نفسه من هناك. رمز الخروج 1: لم تصل عقدة إلى النهاية؛ ويبيّن سطرها السبب.</translation>
-    </message>
-    <message>
-        <source>Skips the confirmation for --back and for removed nodes</source>
-        <translation>بلا سؤال مسبق: مع --back، وعند وجود عقد لم تعد في الخطة</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6450,18 +6318,6 @@
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
         <translation>لم تنتهِ عملية نشر أخرى (%1). هل تريد المتابعة رغم ذلك؟</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --yes answers the question</source>
-        <translation>لم يتغير شيء؛ يجيب --yes عن السؤال</translation>
-    </message>
-    <message>
-        <source>%1, since %2</source>
-        <translation>%1، منذ %2</translation>
-    </message>
-    <message>
-        <source>Another deployment is running here: %1</source>
-        <translation>تجري هنا عملية نشر أخرى: %1</translation>
     </message>
     <message>
         <source>is being checked</source>
@@ -6695,10 +6551,6 @@
         <translation>تحتوي اللقطة على الإعدادات دون كلمات المرور. يقرؤها الأمر `das-setup import`.</translation>
     </message>
     <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ شغّل `das-setup apply` على العقدة</translation>
-    </message>
-    <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
         <translation>تأخذ %1 إعدادات %2 التي ليست ملفاتها على هذا الجهاز؛ انشر عبر SSH أو أدخل لقطة من %2</translation>
     </message>
@@ -6709,10 +6561,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>لا يُنسخ %1 لأن أدوار %2 مختلفة</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation>تحتاج %1 إلى كلمات المرور ومخازن المفاتيح من %2؛ انشر عبر SSH أو أنشئ لقطتها بالأمر snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
@@ -6753,10 +6601,6 @@
     <message>
         <source>no node was imported</source>
         <translation>لم تُستورد أي عقدة</translation>
-    </message>
-    <message>
-        <source>sent no snapshot in time</source>
-        <translation>لم يرسل لقطة في الوقت المحدد</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
@@ -7265,10 +7109,6 @@
     <message>
         <source>The registry cannot use its database</source>
         <translation>يتعذر على السجل استخدام قاعدة بياناته</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
-        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو شغّل `das-setup apply` على مضيفه</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -7912,20 +7752,12 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
         <translation type="unfinished">يحتاج كل بدء تشغيل إلى ملف password-tmp: القسم 4 من دليل التشغيل. {5 ?}</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
@@ -7940,15 +7772,515 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Using these downloaded jars from %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be used with %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uses the installation folders on this computer instead of SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes over the nodes from another deployment that has not finished</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --local: only this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploys the plan over SSH, or to folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan file, or installation folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Does not ask for confirmation</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoes the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; fix the cause, then run das-setup undo again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an earlier deployment was interrupted; run das-setup undo first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (and %2 more)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>node.sh has ended unexpectedly, with exit code %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The status of the node is incomplete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>correct this setting: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its step was not awaited, and may still be running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to continue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpack the product pack there, or choose its zip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its JDBC driver is missing: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 GB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs, but the logs do not show whether it has joined</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because its files have changed since it started</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not part of this cluster, and stays as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is still running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its folder is now %1: delete it once nobody needs it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>joins the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server has ended while other nodes were joining</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It runs, but is not in one cluster with %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An import signs in to at most %1 members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the settings as a YAML mapping of Ansible variables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set ansible_port to a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host allows sudo only in a terminal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has no sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host does not allow %1 to use sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host&apos;s sudo does not allow %1 to become root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password for sudo is wrong</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again, and enter the password of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host requires a password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or set ansible_become_password in the settings file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key has changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The temporary folder on this computer does not allow programs to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set TMPDIR to a folder that is not mounted with noexec</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key is not trusted yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the host key, or run ssh once to add it to the known hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host offers only old SSH algorithms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host name is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the name, or use the IP address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host refused the connection to the SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host timed out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The network has no route to the host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host closed the connection before the sign-in</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH connection failed without a message</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh is not installed on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install the OpenSSH client</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh failed to start: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host did not finish the command within %1 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host sent too much output</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port is a number from 1 to 65535.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the port from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid name for SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It could be mistaken for an option or an Ansible template.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name without spaces, braces or a leading hyphen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This part stayed on the node, because it could be a secret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit with das-setup test</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9022,10 +9354,6 @@ before: %2</source>
         <translation>كأدلة (playbooks) لـ &amp;Ansible</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>عبر SSH يُعدّ Ansible على هذا الحاسوب كل العقد أو لا يُعدّ أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفاتيح SSH الخاصة بك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>ما تعرضه الصفحة</translation>
     </message>
@@ -9036,6 +9364,10 @@ before: %2</source>
     <message>
         <source>Up to date</source>
         <translation>محدّثة</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10869,6 +11201,18 @@ before: %2</source>
         <source>Sign in</source>
         <translation>تسجيل الدخول</translation>
     </message>
+    <message>
+        <source>SSH password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the SSH password for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
@@ -11076,24 +11420,8 @@ before: %2</source>
         <translation>كما في إعداد SSH هنا</translation>
     </message>
     <message>
-        <source>The user on the nodes who signs in with your SSH key. Leave it empty to use your SSH configuration.</source>
-        <translation>المستخدم على العقد الذي يسجّل الدخول بمفتاح SSH الخاص بك. اتركه فارغًا لاستخدام إعداد SSH لديك.</translation>
-    </message>
-    <message>
         <source>Run ser&amp;vers as</source>
         <translation>تشغيل ال&amp;خوادم باسم</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word for sudo</source>
-        <translation>ك&amp;لمة مرور sudo</translation>
-    </message>
-    <message>
-        <source>not required</source>
-        <translation>لا تُطلب كلمة مرور</translation>
-    </message>
-    <message>
-        <source>The sudo password on the nodes. It is not saved.</source>
-        <translation>ما يطلبه sudo على العقد. تُحفظ في الذاكرة فقط.</translation>
     </message>
     <message>
         <source>Deployment not started</source>
@@ -11202,10 +11530,6 @@ before: %2</source>
         <translation>يجري تغيير %1: %2 من %3</translation>
     </message>
     <message>
-        <source>Create databases and ta&amp;bles</source>
-        <translation>إنشاء ق&amp;واعد البيانات والجداول</translation>
-    </message>
-    <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>يُنشئ قواعد البيانات والجداول الناقصة قبل التشغيل الأول. يجب أن يصل هذا الحاسوب إلى خادم قواعد البيانات.</translation>
     </message>
@@ -11231,10 +11555,6 @@ before: %2</source>
     <message>
         <source>The other nodes keep running.</source>
         <translation>تعمل العقد الأخرى وتبقى كما هي.</translation>
-    </message>
-    <message>
-        <source>S&amp;how log</source>
-        <translation>عرض الس&amp;جل</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
@@ -11292,6 +11612,70 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key &amp;file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SSH pass&amp;word</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if SSH or sudo needs one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SS&amp;H port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create d&amp;atabases and tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the SSH settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Some host keys are unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Check the nodes to trust their keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -51,10 +51,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: Es gibt keinen Test %1; verwenden Sie %2</translation>
     </message>
-    <message>
-        <source>--timeout: %1 is not valid; enter 0 to 3600 seconds</source>
-        <translation>--timeout: %1 ist keine Anzahl von Sekunden zwischen 0 und 3600</translation>
-    </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
         <translation>
@@ -147,10 +143,6 @@
         <translation>%1 und %2 würden beide hierher schreiben; geben Sie jedem ein eigenes Installationsverzeichnis</translation>
     </message>
     <message>
-        <source>an earlier deployment was interrupted; run das-setup restore first</source>
-        <translation>hier wurde ein früherer Schreibvorgang unterbrochen; führen Sie zuerst das-setup restore aus</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>abgebrochen; es wurde nichts geschrieben</translation>
     </message>
@@ -165,10 +157,6 @@
     <message>
         <source>cannot be removed</source>
         <translation>kann nicht entfernt werden</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup restore here to see the differences</source>
-        <translation>wurde bearbeitet, nachdem hier ein Schreibvorgang unterbrochen worden war; führen Sie das-setup restore für dieses Installationsverzeichnis aus und prüfen Sie den Unterschied</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -3688,24 +3676,12 @@
         <translation>Eine Option der JDBC-URL wurde als Name der Datenbank gelesen: Das „?“ fehlt</translation>
     </message>
     <message>
-        <source>Deploy the plan again: das-setup apply</source>
-        <translation>Schreiben Sie die URL neu mit das-setup apply</translation>
-    </message>
-    <message>
         <source>A database is missing</source>
         <translation>Eine Datenbank existiert nicht</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
         <translation>Legen Sie sie an: das-setup databases gibt das SQL aus</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
-        <translation>Testen Sie das Konto mit das-setup probe; vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup probe on this node</source>
-        <translation>Prüfen Sie Adresse, Port und Firewall mit das-setup probe, auf diesem Knoten ausgeführt</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3784,10 +3760,6 @@
         <translation>Zur Datenbank eines Stores kam keine Verbindung zustande</translation>
     </message>
     <message>
-        <source>Read the SQL message in this line. Run das-setup probe on this node</source>
-        <translation>Lesen Sie die SQL-Meldung in der Zeile; versuchen Sie das-setup probe auf diesem Knoten</translation>
-    </message>
-    <message>
         <source>The HBase datasource is not valid</source>
         <translation>Die HBase-Datenquelle ist nicht so definiert, wie der Store es erwartet</translation>
     </message>
@@ -3800,20 +3772,12 @@
         <translation>HBase ist nicht erreichbar</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup probe on this node</source>
-        <translation>Prüfen Sie, ob dieser Knoten die Namen aller HBase- und ZooKeeper-Hosts auflöst, und führen Sie dort das-setup probe aus</translation>
-    </message>
-    <message>
         <source>The HDFS datasource is not valid</source>
         <translation>Die HDFS-Datenquelle ist nicht so definiert, wie das Dateisystem es erwartet</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
         <translation>HDFS ist nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup probe on this node</source>
-        <translation>Prüfen Sie Namen und Port des NameNode auf diesem Knoten mit das-setup probe</translation>
     </message>
     <message>
         <source>A record store could not be created</source>
@@ -3890,10 +3854,6 @@
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
         <translation>Den anderen Knoten wird dieser unter 127.0.0.1 genannt</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup apply</source>
-        <translation>Setzen Sie localMemberHost auf die Adresse des Knotens: das-setup apply erledigt das</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
@@ -4108,16 +4068,8 @@
         <translation>Der Ordner konnte im Subversion-Repository nicht angelegt werden</translation>
     </message>
     <message>
-        <source>Check the user&apos;s permission to commit with das-setup probe</source>
-        <translation>Prüfen Sie das Commit-Recht des Kontos mit das-setup probe</translation>
-    </message>
-    <message>
         <source>Artifacts could not be checked out from Subversion</source>
         <translation>Artefakte konnten nicht aus Subversion geholt werden</translation>
-    </message>
-    <message>
-        <source>Test the user with das-setup probe. After a conflict, empty deployment/server and restart the server</source>
-        <translation>Testen Sie das Konto mit das-setup probe; leeren Sie bei einem Konflikt deployment/server, und starten Sie neu</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
@@ -4374,10 +4326,6 @@
     <message>
         <source>the node that commits</source>
         <translation>ein Knoten mit AutoCommit</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup apply</source>
-        <translation>Setzen Sie AutoCommit auf diesem Knoten auf false: das-setup apply</translation>
     </message>
     <message>
         <source>No artifacts committed to Subversion yet</source>
@@ -4723,10 +4671,6 @@
         <translation>ein Schlüssel ist nicht bekannt; verwenden Sie %1 und %2</translation>
     </message>
     <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup restore</source>
-        <translation>; außerdem ließ sich nicht alles wiederherstellen (%1): das-setup restore holt es nach, sobald die Ursache behoben ist</translation>
-    </message>
-    <message>
         <source>is damaged: the list of saved files is empty</source>
         <translation>ist beschädigt: Keine der gesicherten Dateien ist darin genannt</translation>
     </message>
@@ -4737,10 +4681,6 @@
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
         <translation>ein anderes das-setup, Prozess %1 auf %2, schreibt gerade in dieses Installationsverzeichnis; versuchen Sie es erneut, wenn es fertig ist. Falls es diesen Prozess nicht gibt, entfernen Sie %3</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup restore again</source>
-        <translation>; führen Sie das-setup restore erneut aus, sobald die Ursache behoben ist</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
@@ -4757,10 +4697,6 @@
     <message>
         <source>Install the bundles</source>
         <translation>Jedes Bundle auf seinen Knoten bringen</translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. apply.sh keeps a backup.</source>
-        <translation>Kopieren Sie das ZIP hinüber, und führen Sie dort dies aus. apply.sh prüft jede Datei und behält eine Sicherung.</translation>
     </message>
     <message>
         <source>Encrypt the passwords</source>
@@ -5339,14 +5275,6 @@
         <translation>der externe Spark-Master</translation>
     </message>
     <message>
-        <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
-        <translation>%1: `das-setup apply` würde „%2“ schreiben</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup apply` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: `das-setup apply` würde „%2“ in „%3“ ändern</translation>
-    </message>
-    <message>
         <source>%1. Without this change, the node keeps working as now.</source>
         <translation>%1. Bleibt das Installationsverzeichnis, wie es ist, läuft der Knoten weiter wie jetzt.</translation>
     </message>
@@ -5483,28 +5411,8 @@
         <translation>Nur diese, durch Kommas getrennt: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>Stopping after the current step. Running servers keep running</source>
-        <translation>Abbruch nach dem laufenden Schritt; Server, die schon laufen, laufen weiter</translation>
-    </message>
-    <message>
-        <source>Password for sudo on the nodes (may be empty)</source>
-        <translation>Passwort für sudo auf den Knoten; leer, wenn sudo keines verlangt</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --yes to confirm</source>
         <translation>nichts wurde geändert; --yes beantwortet die Frage</translation>
-    </message>
-    <message>
-        <source>Deploys the plan over SSH and starts the nodes</source>
-        <translation>Die Knoten über SSH mit Ansible konfigurieren und starten</translation>
-    </message>
-    <message>
-        <source>The SSH user. Default: from your SSH configuration</source>
-        <translation>Das Konto für die Anmeldung; ohne Angabe das der SSH-Konfiguration</translation>
-    </message>
-    <message>
-        <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
-        <translation>Weitere Angaben für die Playbooks, wie in settings.yml von `das-setup ansible`</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
@@ -5863,18 +5771,6 @@
         <translation>Ansible, das die Arbeit ausführt, ist auf diesem Rechner nicht installiert; führen Sie `sudo apt install ansible-core` oder `pipx install ansible-core` aus</translation>
     </message>
     <message>
-        <source>Its host key has changed: find out why. If the new key is correct, run ssh-keygen -R with its address</source>
-        <translation>Sein Hostschlüssel ist ein anderer als zuvor: Finden Sie heraus, warum; hat das seine Richtigkeit, führen Sie ssh-keygen -R mit seiner Adresse aus</translation>
-    </message>
-    <message>
-        <source>Sign in as a user who has your key there, and load the key with ssh-add</source>
-        <translation>Melden Sie sich mit einem Konto an, das dort Ihren Schlüssel hat, und laden Sie den Schlüssel mit ssh-add</translation>
-    </message>
-    <message>
-        <source>Enter the password for sudo</source>
-        <translation>Geben Sie das Passwort an, das sudo verlangt</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>Auf %1 bleiben die Passwörter in %2 im Klartext</translation>
     </message>
@@ -5956,10 +5852,6 @@
             <numerusform>%n Host ist SSH noch nicht bekannt. Vertrauen Sie ihm?</numerusform>
             <numerusform>%n Hosts sind SSH noch nicht bekannt. Vertrauen Sie ihnen?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>--dry-run cannot be used with --back</source>
-        <translation>--dry-run beschreibt einen Rollout, nicht --back</translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
@@ -6101,16 +5993,8 @@
         <translation>bleibt, wie er ist</translation>
     </message>
     <message>
-        <source>Its host key is unknown: sign in there once with ssh</source>
-        <translation>Dieser Rechner kennt seinen Hostschlüssel noch nicht: Melden Sie sich dort einmal mit ssh an</translation>
-    </message>
-    <message>
         <source>It is running again with its previous files</source>
         <translation>Er läuft wieder mit seinen alten Dateien</translation>
-    </message>
-    <message>
-        <source>cannot be reached; its server would join again later: stop it there</source>
-        <translation>ist nicht erreichbar; sobald er wieder da ist, tritt sein Server wieder bei: Stoppen Sie ihn dort</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -6201,10 +6085,6 @@
         <translation>Einmal, als Superuser von HDFS, für das Konto, unter dem die Server laufen. Es muss auf jedem Knoten dasselbe sein, oder HADOOP_USER_NAME ist für alle gesetzt.</translation>
     </message>
     <message>
-        <source>SSH could not connect: run ssh with its address to see the reason</source>
-        <translation>SSH gab auf, bevor es verbunden war: Führen Sie ssh mit der Adresse aus, es nennt den Grund</translation>
-    </message>
-    <message>
         <source>%1: renamed, because it is no longer in the plan</source>
         <translation>%1: umbenannt, da der Plan nichts mehr mit diesem Namen hat</translation>
     </message>
@@ -6225,10 +6105,6 @@
         <translation>%1: nur der symbolische Link dorthin hat sich geändert</translation>
     </message>
     <message>
-        <source>To start the stopped nodes again, run `das-setup rollout` with the previous plan</source>
-        <translation>`das-setup rollout` mit dem vorherigen Plan bringt zurück, was gestoppt bleibt</translation>
-    </message>
-    <message>
         <source>cannot create a symbolic link to %1</source>
         <translation>ein symbolischer Link auf %1 ist nicht möglich</translation>
     </message>
@@ -6247,10 +6123,6 @@
     <message>
         <source>Prepare each node</source>
         <translation>Jeden Knoten vorbereiten</translation>
-    </message>
-    <message>
-        <source>To see what is missing, copy the bundle to the node and run its check.sh.</source>
-        <translation>Um zu sehen, was fehlt, kopieren Sie das Bundle auf den Knoten und führen Sie dort sein check.sh aus.</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6310,10 +6182,6 @@
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
         <translation>Alle Knoten werden geprüft, bevor einer geändert wird. Wo ein Installationsverzeichnis fehlt, wird das Pack entpackt. Es werden alle Knoten konfiguriert oder keiner; fehlende Datenbanken und Tabellen werden angelegt; dann starten die Knoten in ihrer Reihenfolge. Wo Server laufen, wird gemeldet, was sich auf welchem Knoten ändert, und die Server, bei denen es nötig ist, starten nacheinander neu; einer, der nicht beitritt, bekommt seine alten Dateien zurück. Knoten, die nicht mehr im Plan stehen, werden gestoppt, sobald Sie zustimmen. Strg+C bricht nach dem laufenden Schritt ab, und derselbe Aufruf macht dort weiter. Exit-Code 1: Ein Knoten kam nicht ans Ziel; seine Zeile sagt, warum.</translation>
-    </message>
-    <message>
-        <source>Skips the confirmation for --back and for removed nodes</source>
-        <translation>Nicht vorher fragen: mit --back und wenn Knoten nicht mehr im Plan stehen</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6430,18 +6298,6 @@
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
         <translation>Eine andere Bereitstellung ist noch nicht fertig (%1). Trotzdem fortfahren?</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --yes answers the question</source>
-        <translation>es wurde nichts geändert; --yes beantwortet die Frage</translation>
-    </message>
-    <message>
-        <source>%1, since %2</source>
-        <translation>%1, seit %2</translation>
-    </message>
-    <message>
-        <source>Another deployment is running here: %1</source>
-        <translation>Hier läuft eine andere Bereitstellung: %1</translation>
     </message>
     <message>
         <source>is being checked</source>
@@ -6671,10 +6527,6 @@
         <translation>Ein Snapshot enthält die Konfiguration ohne Passwörter. `das-setup import` liest ihn.</translation>
     </message>
     <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation>%1: %2 braucht Passwörter, die im Snapshot fehlen; führen Sie `das-setup apply` auf dem Knoten aus</translation>
-    </message>
-    <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
         <translation>%1 übernimmt die Einstellungen von %2, dessen Dateien nicht auf diesem Rechner liegen; stellen Sie über SSH bereit, oder geben Sie einen Snapshot von %2 an</translation>
     </message>
@@ -6685,10 +6537,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>%1 wird nicht kopiert, weil %2 andere Rollen hat</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation>%1 braucht die Passwörter und Keystores von %2; stellen Sie über SSH bereit, oder erstellen Sie dessen Snapshot mit snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
@@ -6729,10 +6577,6 @@
     <message>
         <source>no node was imported</source>
         <translation>kein Knoten wurde importiert</translation>
-    </message>
-    <message>
-        <source>sent no snapshot in time</source>
-        <translation>hat nicht rechtzeitig einen Snapshot gesendet</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
@@ -7241,10 +7085,6 @@
     <message>
         <source>The registry cannot use its database</source>
         <translation>Die Registry kann ihre Datenbank nicht verwenden</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
-        <translation>%1 ist ein Einzelserver ohne Adresse; erstellen Sie ein Bundle, oder führen Sie `das-setup apply` auf seinem Host aus</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -7848,20 +7688,12 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
         <translation type="unfinished">Jeder Start braucht eine Datei password-tmp: Abschnitt 4 des Runbooks. {5 ?}</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
@@ -7876,15 +7708,515 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Using these downloaded jars from %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be used with %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uses the installation folders on this computer instead of SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes over the nodes from another deployment that has not finished</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --local: only this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploys the plan over SSH, or to folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan file, or installation folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Does not ask for confirmation</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoes the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; fix the cause, then run das-setup undo again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an earlier deployment was interrupted; run das-setup undo first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (and %2 more)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>node.sh has ended unexpectedly, with exit code %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The status of the node is incomplete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>correct this setting: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its step was not awaited, and may still be running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to continue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpack the product pack there, or choose its zip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its JDBC driver is missing: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 GB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs, but the logs do not show whether it has joined</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because its files have changed since it started</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not part of this cluster, and stays as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is still running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its folder is now %1: delete it once nobody needs it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>joins the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server has ended while other nodes were joining</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It runs, but is not in one cluster with %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An import signs in to at most %1 members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the settings as a YAML mapping of Ansible variables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set ansible_port to a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host allows sudo only in a terminal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has no sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host does not allow %1 to use sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host&apos;s sudo does not allow %1 to become root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password for sudo is wrong</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again, and enter the password of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host requires a password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or set ansible_become_password in the settings file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key has changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The temporary folder on this computer does not allow programs to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set TMPDIR to a folder that is not mounted with noexec</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key is not trusted yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the host key, or run ssh once to add it to the known hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host offers only old SSH algorithms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host name is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the name, or use the IP address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host refused the connection to the SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host timed out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The network has no route to the host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host closed the connection before the sign-in</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH connection failed without a message</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh is not installed on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install the OpenSSH client</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh failed to start: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host did not finish the command within %1 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host sent too much output</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port is a number from 1 to 65535.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the port from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid name for SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It could be mistaken for an option or an Ansible template.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name without spaces, braces or a leading hyphen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This part stayed on the node, because it could be a secret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit with das-setup test</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8874,10 +9206,6 @@ vorher: %2</translation>
         <translation>Als Playbooks für Ans&amp;ible</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>Über SSH konfiguriert Ansible auf diesem Rechner alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihren SSH-Schlüsseln an. Sie können jederzeit stoppen und fortsetzen.</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>Was die Seite zeigt</translation>
     </message>
@@ -8888,6 +9216,10 @@ vorher: %2</translation>
     <message>
         <source>Up to date</source>
         <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10573,6 +10905,18 @@ vorher: %2</translation>
         <source>Sign in</source>
         <translation>Anmelden</translation>
     </message>
+    <message>
+        <source>SSH password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the SSH password for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
@@ -10768,24 +11112,8 @@ vorher: %2</translation>
         <translation>wie SSH hier eingerichtet ist</translation>
     </message>
     <message>
-        <source>The user on the nodes who signs in with your SSH key. Leave it empty to use your SSH configuration.</source>
-        <translation>Der Benutzer auf den Knoten, der sich mit Ihrem SSH-Schlüssel anmeldet. Leer: der aus Ihrer SSH-Konfiguration.</translation>
-    </message>
-    <message>
         <source>Run ser&amp;vers as</source>
         <translation>Ser&amp;ver laufen als</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word for sudo</source>
-        <translation>Passwort &amp;für sudo</translation>
-    </message>
-    <message>
-        <source>not required</source>
-        <translation>es wird keines verlangt</translation>
-    </message>
-    <message>
-        <source>The sudo password on the nodes. It is not saved.</source>
-        <translation>Was sudo auf den Knoten verlangt. Es bleibt nur im Arbeitsspeicher.</translation>
     </message>
     <message>
         <source>Deployment not started</source>
@@ -10870,10 +11198,6 @@ vorher: %2</translation>
         <translation>%1 wird geändert: %2 von %3</translation>
     </message>
     <message>
-        <source>Create databases and ta&amp;bles</source>
-        <translation>Datenbanken und Tabellen anle&amp;gen</translation>
-    </message>
-    <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>Erstellt fehlende Datenbanken und Tabellen vor dem ersten Start. Dieser Rechner muss den Datenbankserver erreichen.</translation>
     </message>
@@ -10895,10 +11219,6 @@ vorher: %2</translation>
     <message>
         <source>The other nodes keep running.</source>
         <translation>Die anderen Knoten laufen und bleiben, wie sie sind.</translation>
-    </message>
-    <message>
-        <source>S&amp;how log</source>
-        <translation>Log an&amp;zeigen</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
@@ -10948,6 +11268,70 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key &amp;file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SSH pass&amp;word</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if SSH or sudo needs one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SS&amp;H port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create d&amp;atabases and tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the SSH settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Some host keys are unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Check the nodes to trust their keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -51,10 +51,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: não existe o teste %1; use %2</translation>
     </message>
-    <message>
-        <source>--timeout: %1 is not valid; enter 0 to 3600 seconds</source>
-        <translation>--timeout: %1 não é um número de segundos entre 0 e 3600</translation>
-    </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
         <translation>
@@ -147,10 +143,6 @@
         <translation>%1 e %2 gravariam ambos aqui; dê a cada um seu próprio diretório de instalação</translation>
     </message>
     <message>
-        <source>an earlier deployment was interrupted; run das-setup restore first</source>
-        <translation>uma aplicação anterior foi interrompida aqui; execute das-setup restore primeiro</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>interrompido; nada foi gravado</translation>
     </message>
@@ -165,10 +157,6 @@
     <message>
         <source>cannot be removed</source>
         <translation>não pode ser removido</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup restore here to see the differences</source>
-        <translation>foi editado depois que uma aplicação foi interrompida aqui; execute das-setup restore no diretório de instalação e veja a diferença</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -3688,24 +3676,12 @@
         <translation>Uma opção da URL JDBC foi tomada como nome do banco de dados: falta o “?”</translation>
     </message>
     <message>
-        <source>Deploy the plan again: das-setup apply</source>
-        <translation>Grave a URL novamente com das-setup apply</translation>
-    </message>
-    <message>
         <source>A database is missing</source>
         <translation>Um banco de dados não existe</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
         <translation>Crie-o: das-setup databases mostra o SQL</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
-        <translation>Teste a conta com das-setup probe; compare a fonte de dados com cipher-text.properties</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup probe on this node</source>
-        <translation>Verifique o endereço, a porta e o firewall com das-setup probe, executado neste nó</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3784,10 +3760,6 @@
         <translation>Não foi possível conectar ao banco de dados de um armazenamento</translation>
     </message>
     <message>
-        <source>Read the SQL message in this line. Run das-setup probe on this node</source>
-        <translation>Leia a mensagem SQL na linha; tente das-setup probe neste nó</translation>
-    </message>
-    <message>
         <source>The HBase datasource is not valid</source>
         <translation>A fonte de dados do HBase não está definida como o armazenamento espera</translation>
     </message>
@@ -3800,20 +3772,12 @@
         <translation>Não é possível alcançar o HBase</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup probe on this node</source>
-        <translation>Verifique se o nome de cada host do HBase e do ZooKeeper é resolvido neste nó e execute das-setup probe nele</translation>
-    </message>
-    <message>
         <source>The HDFS datasource is not valid</source>
         <translation>A fonte de dados do HDFS não está definida como o sistema de arquivos espera</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
         <translation>Não é possível alcançar o HDFS</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup probe on this node</source>
-        <translation>Verifique o nome e a porta do NameNode neste nó com das-setup probe</translation>
     </message>
     <message>
         <source>A record store could not be created</source>
@@ -3890,10 +3854,6 @@
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
         <translation>Os outros nós recebem 127.0.0.1 como endereço deste</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup apply</source>
-        <translation>Defina localMemberHost como o endereço do nó: das-setup apply faz isso</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
@@ -4108,16 +4068,8 @@
         <translation>Não foi possível criar a pasta no repositório Subversion</translation>
     </message>
     <message>
-        <source>Check the user&apos;s permission to commit with das-setup probe</source>
-        <translation>Verifique com das-setup probe se a conta pode fazer commit</translation>
-    </message>
-    <message>
         <source>Artifacts could not be checked out from Subversion</source>
         <translation>Não foi possível obter artefatos do Subversion</translation>
-    </message>
-    <message>
-        <source>Test the user with das-setup probe. After a conflict, empty deployment/server and restart the server</source>
-        <translation>Teste a conta com das-setup probe; em caso de conflito, esvazie deployment/server e inicie novamente</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
@@ -4374,10 +4326,6 @@
     <message>
         <source>the node that commits</source>
         <translation>um nó com AutoCommit</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup apply</source>
-        <translation>Defina AutoCommit como false neste nó: das-setup apply</translation>
     </message>
     <message>
         <source>No artifacts committed to Subversion yet</source>
@@ -4723,10 +4671,6 @@
         <translation>uma chave não é conhecida; use %1 e %2</translation>
     </message>
     <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup restore</source>
-        <translation>; e nem tudo pôde ser restaurado (%1): das-setup restore faz isso quando a causa for eliminada</translation>
-    </message>
-    <message>
         <source>is damaged: the list of saved files is empty</source>
         <translation>está danificado: não indica nenhum dos arquivos que foram guardados</translation>
     </message>
@@ -4737,10 +4681,6 @@
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
         <translation>outro das-setup, processo %1 em %2, está gravando neste diretório de instalação; tente novamente quando ele terminar. Se esse processo não existir, remova %3</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup restore again</source>
-        <translation>; execute das-setup restore novamente quando a causa for eliminada</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
@@ -4757,10 +4697,6 @@
     <message>
         <source>Install the bundles</source>
         <translation>Colocar cada bundle no seu nó</translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. apply.sh keeps a backup.</source>
-        <translation>Copie o zip para o nó e execute isto lá. O apply.sh verifica cada arquivo e mantém um backup.</translation>
     </message>
     <message>
         <source>Encrypt the passwords</source>
@@ -5339,14 +5275,6 @@
         <translation>o master externo do Spark</translation>
     </message>
     <message>
-        <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
-        <translation>%1: `das-setup apply` gravaria “%2”</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup apply` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: `das-setup apply` alteraria “%2” para “%3”</translation>
-    </message>
-    <message>
         <source>%1. Without this change, the node keeps working as now.</source>
         <translation>%1. Se ficar como está, o diretório de instalação continua como agora.</translation>
     </message>
@@ -5483,28 +5411,8 @@
         <translation>Só estes, separados por vírgulas: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>Stopping after the current step. Running servers keep running</source>
-        <translation>Parando após a etapa em andamento; os servidores em execução continuam</translation>
-    </message>
-    <message>
-        <source>Password for sudo on the nodes (may be empty)</source>
-        <translation>Senha do sudo nos nós, vazia se ele não pedir nenhuma</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --yes to confirm</source>
         <translation>nada foi alterado; --yes responde à pergunta</translation>
-    </message>
-    <message>
-        <source>Deploys the plan over SSH and starts the nodes</source>
-        <translation>Configura e inicia os nós por SSH, com o Ansible</translation>
-    </message>
-    <message>
-        <source>The SSH user. Default: from your SSH configuration</source>
-        <translation>A conta com que se autenticar; sem ela, a da configuração do SSH</translation>
-    </message>
-    <message>
-        <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
-        <translation>Mais configurações para os playbooks, como no settings.yml de `das-setup ansible`</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
@@ -5863,18 +5771,6 @@
         <translation>O Ansible, que faz o trabalho, não está instalado neste computador; execute `sudo apt install ansible-core` ou `pipx install ansible-core`</translation>
     </message>
     <message>
-        <source>Its host key has changed: find out why. If the new key is correct, run ssh-keygen -R with its address</source>
-        <translation>A chave de host dele é diferente da anterior: descubra por quê; se estiver certo, execute ssh-keygen -R com o endereço dele</translation>
-    </message>
-    <message>
-        <source>Sign in as a user who has your key there, and load the key with ssh-add</source>
-        <translation>Autentique-se com uma conta que tenha lá a sua chave e carregue a chave com ssh-add</translation>
-    </message>
-    <message>
-        <source>Enter the password for sudo</source>
-        <translation>Informe a senha que o sudo pede</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>Em %1, as senhas em %2 ficam em texto simples</translation>
     </message>
@@ -5956,10 +5852,6 @@
             <numerusform>O SSH ainda não conhece %n host. Confiar nele?</numerusform>
             <numerusform>O SSH ainda não conhece %n hosts. Confiar neles?</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>--dry-run cannot be used with --back</source>
-        <translation>--dry-run informa sobre uma distribuição, não sobre --back</translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
@@ -6101,16 +5993,8 @@
         <translation>fica como está</translation>
     </message>
     <message>
-        <source>Its host key is unknown: sign in there once with ssh</source>
-        <translation>Este computador ainda não conhece a chave de host dele: autentique-se lá uma vez com ssh</translation>
-    </message>
-    <message>
         <source>It is running again with its previous files</source>
         <translation>Ele está de novo em execução com os arquivos antigos</translation>
-    </message>
-    <message>
-        <source>cannot be reached; its server would join again later: stop it there</source>
-        <translation>não pode ser alcançado; quando voltar, o servidor dele entrará de novo no cluster: pare-o lá</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -6201,10 +6085,6 @@
         <translation>Uma vez, como superusuário do HDFS, para a conta que executa os servidores. Ela deve ser a mesma em todos os nós, ou HADOOP_USER_NAME deve estar definido para todos.</translation>
     </message>
     <message>
-        <source>SSH could not connect: run ssh with its address to see the reason</source>
-        <translation>O SSH desistiu antes de se conectar: execute ssh com o endereço, que diz por quê</translation>
-    </message>
-    <message>
         <source>%1: renamed, because it is no longer in the plan</source>
         <translation>%1: renomeado, pois o plano não tem mais nada com esse nome</translation>
     </message>
@@ -6225,10 +6105,6 @@
         <translation>%1: só o link simbólico para ele mudou</translation>
     </message>
     <message>
-        <source>To start the stopped nodes again, run `das-setup rollout` with the previous plan</source>
-        <translation>`das-setup rollout` com o plano anterior traz de volta o que continua parado</translation>
-    </message>
-    <message>
         <source>cannot create a symbolic link to %1</source>
         <translation>não pode haver um link simbólico para %1</translation>
     </message>
@@ -6247,10 +6123,6 @@
     <message>
         <source>Prepare each node</source>
         <translation>Preparar cada nó</translation>
-    </message>
-    <message>
-        <source>To see what is missing, copy the bundle to the node and run its check.sh.</source>
-        <translation>Para ver o que falta, copie o bundle para o nó e execute o check.sh dele.</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6310,10 +6182,6 @@
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
         <translation>Todos os nós são verificados antes que algum seja alterado. O pacote é descompactado onde falta um diretório de instalação. Todos os nós são configurados, ou nenhum; os bancos de dados e as tabelas que faltam são criados; depois, os nós iniciam em sua ordem. Onde há servidores em execução, informa o que muda em cada nó e reinicia, um após o outro, os que precisam; um que não entra no cluster recebe de volta os arquivos antigos. Os nós que não estão mais no plano são parados depois que você concordar. Ctrl-C para após a etapa em andamento, e a mesma chamada continua dali. Código de saída 1: um nó não chegou ao fim; a linha dele diz por quê.</translation>
-    </message>
-    <message>
-        <source>Skips the confirmation for --back and for removed nodes</source>
-        <translation>Não perguntar antes: com --back e quando há nós que não estão mais no plano</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6430,18 +6298,6 @@
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
         <translation>Outra implantação não terminou (%1). Continuar mesmo assim?</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --yes answers the question</source>
-        <translation>nada foi alterado; --yes responde à pergunta</translation>
-    </message>
-    <message>
-        <source>%1, since %2</source>
-        <translation>%1, desde %2</translation>
-    </message>
-    <message>
-        <source>Another deployment is running here: %1</source>
-        <translation>Outra implantação está em andamento aqui: %1</translation>
     </message>
     <message>
         <source>is being checked</source>
@@ -6671,10 +6527,6 @@
         <translation>Um snapshot contém a configuração sem as senhas. `das-setup import` o lê.</translation>
     </message>
     <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation>%1: %2 precisa de senhas que faltam no snapshot; execute `das-setup apply` no nó</translation>
-    </message>
-    <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
         <translation>%1 usa as configurações de %2, cujos arquivos não estão nesta máquina; implante por SSH ou informe um snapshot de %2</translation>
     </message>
@@ -6685,10 +6537,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>%1 não é copiado porque %2 tem outros papéis</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation>%1 precisa das senhas e keystores de %2; implante por SSH ou crie o snapshot dele com snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
@@ -6729,10 +6577,6 @@
     <message>
         <source>no node was imported</source>
         <translation>nenhum nó foi importado</translation>
-    </message>
-    <message>
-        <source>sent no snapshot in time</source>
-        <translation>não enviou um snapshot a tempo</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
@@ -7241,10 +7085,6 @@
     <message>
         <source>The registry cannot use its database</source>
         <translation>O registro não consegue usar seu banco de dados</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
-        <translation>%1 é um servidor autônomo sem endereço; crie um bundle, ou execute `das-setup apply` no host dele</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -7848,20 +7688,12 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
         <translation type="unfinished">Cada inicialização precisa de um arquivo password-tmp: seção 4 do runbook. {5 ?}</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
@@ -7876,15 +7708,515 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Using these downloaded jars from %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be used with %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uses the installation folders on this computer instead of SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes over the nodes from another deployment that has not finished</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --local: only this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploys the plan over SSH, or to folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan file, or installation folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Does not ask for confirmation</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoes the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; fix the cause, then run das-setup undo again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an earlier deployment was interrupted; run das-setup undo first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (and %2 more)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>node.sh has ended unexpectedly, with exit code %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The status of the node is incomplete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>correct this setting: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its step was not awaited, and may still be running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to continue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpack the product pack there, or choose its zip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its JDBC driver is missing: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 GB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs, but the logs do not show whether it has joined</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because its files have changed since it started</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not part of this cluster, and stays as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is still running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its folder is now %1: delete it once nobody needs it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>joins the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server has ended while other nodes were joining</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It runs, but is not in one cluster with %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An import signs in to at most %1 members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the settings as a YAML mapping of Ansible variables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set ansible_port to a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host allows sudo only in a terminal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has no sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host does not allow %1 to use sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host&apos;s sudo does not allow %1 to become root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password for sudo is wrong</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again, and enter the password of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host requires a password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or set ansible_become_password in the settings file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key has changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The temporary folder on this computer does not allow programs to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set TMPDIR to a folder that is not mounted with noexec</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key is not trusted yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the host key, or run ssh once to add it to the known hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host offers only old SSH algorithms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host name is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the name, or use the IP address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host refused the connection to the SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host timed out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The network has no route to the host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host closed the connection before the sign-in</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH connection failed without a message</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh is not installed on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install the OpenSSH client</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh failed to start: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host did not finish the command within %1 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host sent too much output</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port is a number from 1 to 65535.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the port from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid name for SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It could be mistaken for an option or an Ansible template.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name without spaces, braces or a leading hyphen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This part stayed on the node, because it could be a secret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit with das-setup test</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8874,10 +9206,6 @@ antes: %2</translation>
         <translation>Como playbooks para o &amp;Ansible</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>Por SSH, o Ansible neste computador configura todos os nós ou nenhum e depois os inicia em ordem. Ele entra com suas chaves SSH. Você pode parar e retomar a qualquer momento.</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>O que a página mostra</translation>
     </message>
@@ -8888,6 +9216,10 @@ antes: %2</translation>
     <message>
         <source>Up to date</source>
         <translation>Atualizado</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10573,6 +10905,18 @@ antes: %2</translation>
         <source>Sign in</source>
         <translation>Autenticar-se</translation>
     </message>
+    <message>
+        <source>SSH password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the SSH password for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
@@ -10768,24 +11112,8 @@ antes: %2</translation>
         <translation>como o SSH está configurado aqui</translation>
     </message>
     <message>
-        <source>The user on the nodes who signs in with your SSH key. Leave it empty to use your SSH configuration.</source>
-        <translation>O usuário nos nós que entra com sua chave SSH. Deixe vazio para usar sua configuração SSH.</translation>
-    </message>
-    <message>
         <source>Run ser&amp;vers as</source>
         <translation>E&amp;xecutar servidores como</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word for sudo</source>
-        <translation>Sen&amp;ha do sudo</translation>
-    </message>
-    <message>
-        <source>not required</source>
-        <translation>nenhuma é pedida</translation>
-    </message>
-    <message>
-        <source>The sudo password on the nodes. It is not saved.</source>
-        <translation>A que o sudo pede nos nós. É mantida só na memória.</translation>
     </message>
     <message>
         <source>Deployment not started</source>
@@ -10870,10 +11198,6 @@ antes: %2</translation>
         <translation>Alterando %1: %2 de %3</translation>
     </message>
     <message>
-        <source>Create databases and ta&amp;bles</source>
-        <translation>Criar ba&amp;ncos de dados e tabelas</translation>
-    </message>
-    <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>Cria os bancos de dados e as tabelas que faltam antes do primeiro início. Este computador precisa alcançar o servidor de banco de dados.</translation>
     </message>
@@ -10895,10 +11219,6 @@ antes: %2</translation>
     <message>
         <source>The other nodes keep running.</source>
         <translation>Os outros nós estão em execução e ficam como estão.</translation>
-    </message>
-    <message>
-        <source>S&amp;how log</source>
-        <translation>Mostrar lo&amp;g</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
@@ -10948,6 +11268,70 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key &amp;file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SSH pass&amp;word</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if SSH or sudo needs one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SS&amp;H port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create d&amp;atabases and tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the SSH settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Some host keys are unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Check the nodes to trust their keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

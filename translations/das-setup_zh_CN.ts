@@ -51,10 +51,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only：没有测试 %1；请使用 %2</translation>
     </message>
-    <message>
-        <source>--timeout: %1 is not valid; enter 0 to 3600 seconds</source>
-        <translation>--timeout：%1 不是 0 到 3600 之间的秒数</translation>
-    </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
         <translation>
@@ -146,10 +142,6 @@
         <translation>%1 和 %2 都会写入此处；请为每个节点指定各自的安装目录</translation>
     </message>
     <message>
-        <source>an earlier deployment was interrupted; run das-setup restore first</source>
-        <translation>此处之前的应用操作被中断；请先运行 das-setup restore</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>已停止；未写入任何内容</translation>
     </message>
@@ -164,10 +156,6 @@
     <message>
         <source>cannot be removed</source>
         <translation>无法移除</translation>
-    </message>
-    <message>
-        <source>was edited after an interrupted deployment; run das-setup restore here to see the differences</source>
-        <translation>在应用操作于此处中断之后被编辑过；请对该安装目录运行 das-setup restore 并查看差异</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
@@ -3687,24 +3675,12 @@
         <translation>JDBC URL 的选项被当作数据库名称：缺少“?”</translation>
     </message>
     <message>
-        <source>Deploy the plan again: das-setup apply</source>
-        <translation>用 das-setup apply 重新写入 URL</translation>
-    </message>
-    <message>
         <source>A database is missing</source>
         <translation>有数据库不存在</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
         <translation>创建它：das-setup databases 会输出 SQL</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
-        <translation>用 das-setup probe 测试该账户；将数据源与 cipher-text.properties 比较</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. Run das-setup probe on this node</source>
-        <translation>在该节点上运行 das-setup probe，检查其地址、端口和防火墙</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3783,10 +3759,6 @@
         <translation>无法连接存储的数据库</translation>
     </message>
     <message>
-        <source>Read the SQL message in this line. Run das-setup probe on this node</source>
-        <translation>阅读该行中的 SQL 消息；在此节点上尝试 das-setup probe</translation>
-    </message>
-    <message>
         <source>The HBase datasource is not valid</source>
         <translation>HBase 数据源的定义与存储所期望的不符</translation>
     </message>
@@ -3799,20 +3771,12 @@
         <translation>无法访问 HBase</translation>
     </message>
     <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup probe on this node</source>
-        <translation>检查所有 HBase 和 ZooKeeper 主机名能否在此节点上解析，并在此节点上运行 das-setup probe</translation>
-    </message>
-    <message>
         <source>The HDFS datasource is not valid</source>
         <translation>HDFS 数据源的定义与文件系统所期望的不符</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
         <translation>无法访问 HDFS</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. Run das-setup probe on this node</source>
-        <translation>在此节点上用 das-setup probe 检查 NameNode 的名称和端口</translation>
     </message>
     <message>
         <source>A record store could not be created</source>
@@ -3889,10 +3853,6 @@
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
         <translation>其他节点被告知到 127.0.0.1 查找此节点</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup apply</source>
-        <translation>将 localMemberHost 设为节点的地址：可用 das-setup apply 完成</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
@@ -4107,16 +4067,8 @@
         <translation>无法在 Subversion 存储库中创建文件夹</translation>
     </message>
     <message>
-        <source>Check the user&apos;s permission to commit with das-setup probe</source>
-        <translation>用 das-setup probe 检查该账户的提交权限</translation>
-    </message>
-    <message>
         <source>Artifacts could not be checked out from Subversion</source>
         <translation>无法从 Subversion 获取构件</translation>
-    </message>
-    <message>
-        <source>Test the user with das-setup probe. After a conflict, empty deployment/server and restart the server</source>
-        <translation>用 das-setup probe 测试该账户；如有冲突，请清空 deployment/server 后重新启动</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
@@ -4373,10 +4325,6 @@
     <message>
         <source>the node that commits</source>
         <translation>启用了 AutoCommit 的节点</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup apply</source>
-        <translation>在此节点上将 AutoCommit 设为 false：das-setup apply</translation>
     </message>
     <message>
         <source>No artifacts committed to Subversion yet</source>
@@ -4721,10 +4669,6 @@
         <translation>有未知的键；请使用 %1 和 %2</translation>
     </message>
     <message>
-        <source>; not all files were restored (%1): fix the cause, then run das-setup restore</source>
-        <translation>；并且未能全部恢复（%1）：排除原因后，可用 das-setup restore 恢复</translation>
-    </message>
-    <message>
         <source>is damaged: the list of saved files is empty</source>
         <translation>已损坏：其中未列出任何已保存的文件</translation>
     </message>
@@ -4735,10 +4679,6 @@
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
         <translation>另一个 das-setup（%2 上的进程 %1）正在写入此安装目录；请在其完成后重试。如果没有该进程，请删除 %3</translation>
-    </message>
-    <message>
-        <source>; fix the cause, then run das-setup restore again</source>
-        <translation>；排除原因后，请再次运行 das-setup restore</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
@@ -4755,10 +4695,6 @@
     <message>
         <source>Install the bundles</source>
         <translation>将各部署包放到其节点上</translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. apply.sh keeps a backup.</source>
-        <translation>将 zip 复制过去，然后在该节点上运行此命令。apply.sh 会检查每个文件并保留备份。</translation>
     </message>
     <message>
         <source>Encrypt the passwords</source>
@@ -5337,14 +5273,6 @@
         <translation>外部 Spark master</translation>
     </message>
     <message>
-        <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
-        <translation>%1：`das-setup apply` 会写入“%2”</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup apply` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1：`das-setup apply` 会将“%2”改为“%3”</translation>
-    </message>
-    <message>
         <source>%1. Without this change, the node keeps working as now.</source>
         <translation>%1。若保持不变，安装目录会照现状继续运行。</translation>
     </message>
@@ -5481,28 +5409,8 @@
         <translation>仅限这些，以逗号分隔：databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
-        <source>Stopping after the current step. Running servers keep running</source>
-        <translation>当前步骤完成后停止；正在运行的服务器会继续运行</translation>
-    </message>
-    <message>
-        <source>Password for sudo on the nodes (may be empty)</source>
-        <translation>节点上 sudo 的密码，如果不询问则留空</translation>
-    </message>
-    <message>
         <source>nothing was changed; use --yes to confirm</source>
         <translation>未更改任何内容；加上 --yes 即表示对该问题回答“是”</translation>
-    </message>
-    <message>
-        <source>Deploys the plan over SSH and starts the nodes</source>
-        <translation>使用 Ansible 通过 SSH 配置并启动节点</translation>
-    </message>
-    <message>
-        <source>The SSH user. Default: from your SSH configuration</source>
-        <translation>用于登录的账户；如不指定，则使用 SSH 配置中的账户</translation>
-    </message>
-    <message>
-        <source>Settings for the playbooks, as in settings.yml of `das-setup ansible`</source>
-        <translation>playbook 的更多设置，与 `das-setup ansible` 的 settings.yml 相同</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
@@ -5861,18 +5769,6 @@
         <translation>执行此工作的 Ansible 未安装在本机上；请运行 `sudo apt install ansible-core` 或 `pipx install ansible-core`</translation>
     </message>
     <message>
-        <source>Its host key has changed: find out why. If the new key is correct, run ssh-keygen -R with its address</source>
-        <translation>其主机密钥与以前不同：请查明原因；如果无误，请用其地址运行 ssh-keygen -R</translation>
-    </message>
-    <message>
-        <source>Sign in as a user who has your key there, and load the key with ssh-add</source>
-        <translation>用已在该处登记您密钥的账户登录，并用 ssh-add 加载密钥</translation>
-    </message>
-    <message>
-        <source>Enter the password for sudo</source>
-        <translation>提供 sudo 所询问的密码</translation>
-    </message>
-    <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
         <translation>在 %1 上，%2 中的密码仍为明文</translation>
     </message>
@@ -5953,10 +5849,6 @@
         <translation>
             <numerusform>SSH 尚不认识这 %n 台主机。是否信任？</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>--dry-run cannot be used with --back</source>
-        <translation>--dry-run 只适用于部署，不适用于 --back</translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
@@ -6097,16 +5989,8 @@
         <translation>保持原样</translation>
     </message>
     <message>
-        <source>Its host key is unknown: sign in there once with ssh</source>
-        <translation>本机尚不认识其主机密钥：请先用 ssh 登录一次</translation>
-    </message>
-    <message>
         <source>It is running again with its previous files</source>
         <translation>它已使用旧文件重新运行</translation>
-    </message>
-    <message>
-        <source>cannot be reached; its server would join again later: stop it there</source>
-        <translation>无法访问；恢复后，其服务器会重新加入：请在该节点上将其停止</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -6197,10 +6081,6 @@
         <translation>以 HDFS 超级用户身份执行一次，供运行服务器的帐户使用。所有节点上的帐户必须相同，或者为所有节点设置 HADOOP_USER_NAME。</translation>
     </message>
     <message>
-        <source>SSH could not connect: run ssh with its address to see the reason</source>
-        <translation>SSH 在连接之前就已放弃：请用该地址运行 ssh，它会说明原因</translation>
-    </message>
-    <message>
         <source>%1: renamed, because it is no longer in the plan</source>
         <translation>%1：已重命名，因为方案中不再有同名的内容</translation>
     </message>
@@ -6221,10 +6101,6 @@
         <translation>%1：只有指向它的符号链接发生了变化</translation>
     </message>
     <message>
-        <source>To start the stopped nodes again, run `das-setup rollout` with the previous plan</source>
-        <translation>用之前的方案运行 `das-setup rollout`，可恢复仍处于停止状态的节点</translation>
-    </message>
-    <message>
         <source>cannot create a symbolic link to %1</source>
         <translation>无法创建指向 %1 的符号链接</translation>
     </message>
@@ -6243,10 +6119,6 @@
     <message>
         <source>Prepare each node</source>
         <translation>准备每个节点</translation>
-    </message>
-    <message>
-        <source>To see what is missing, copy the bundle to the node and run its check.sh.</source>
-        <translation>要查看缺少什么，请将部署包复制到节点，并运行其中的 check.sh。</translation>
     </message>
     <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
@@ -6305,10 +6177,6 @@
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
         <translation>在更改任何节点之前，会先检查所有节点。缺少安装目录的节点会解压安装包。要么配置所有节点，要么都不配置；缺少的数据库和表会被创建；然后按顺序启动节点。如果已有服务器在运行，会说明哪个节点上有哪些更改，并逐个重新启动需要重启的服务器；未能加入的节点会恢复旧文件。计划中已没有的节点会在您同意后停止。按 Ctrl-C 会在当前步骤完成后停止，再次运行同一命令即从该处继续。退出代码 1：有节点未完成；其所在行会说明原因。</translation>
-    </message>
-    <message>
-        <source>Skips the confirmation for --back and for removed nodes</source>
-        <translation>不先询问：与 --back 一起使用时，以及有节点已不在计划中时</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
@@ -6425,18 +6293,6 @@
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
         <translation>另一个部署尚未完成（%1）。仍要继续吗？</translation>
-    </message>
-    <message>
-        <source>nothing was changed; --yes answers the question</source>
-        <translation>未更改任何内容；--yes 可回答该问题</translation>
-    </message>
-    <message>
-        <source>%1, since %2</source>
-        <translation>%1，自 %2 起</translation>
-    </message>
-    <message>
-        <source>Another deployment is running here: %1</source>
-        <translation>此处正在进行另一个部署：%1</translation>
     </message>
     <message>
         <source>is being checked</source>
@@ -6665,10 +6521,6 @@
         <translation>快照包含配置，但不含密码。可用 `das-setup import` 读取。</translation>
     </message>
     <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation>%1：%2 需要快照中没有的密码；请在节点上运行 `das-setup apply`</translation>
-    </message>
-    <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
         <translation>%1 沿用 %2 的设置，但后者的文件不在本机上；请通过 SSH 部署，或指定 %2 的快照</translation>
     </message>
@@ -6679,10 +6531,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>不会复制 %1，因为 %2 的角色不同</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation>%1 需要 %2 的密码和密钥库；请通过 SSH 部署，或使用 snapshot.sh --with-secrets 创建其快照</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
@@ -6723,10 +6571,6 @@
     <message>
         <source>no node was imported</source>
         <translation>未导入任何节点</translation>
-    </message>
-    <message>
-        <source>sent no snapshot in time</source>
-        <translation>未及时发送快照</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
@@ -7235,10 +7079,6 @@
     <message>
         <source>The registry cannot use its database</source>
         <translation>注册表无法使用其数据库</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
-        <translation>%1 是没有地址的独立服务器；请创建部署包，或在其主机上运行 `das-setup apply`</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -7832,20 +7672,12 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Only needed if apply.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
         <translation type="unfinished">每次启动都需要 password-tmp 文件：见运行手册第 4 节。 {5 ?}</translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, check.sh prints one more line.</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
@@ -7860,15 +7692,515 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and apply.sh create such links.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Using these downloaded jars from %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be used with %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--node can only be used with --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uses the installation folders on this computer instead of SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes over the nodes from another deployment that has not finished</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --local: only this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploys the plan over SSH, or to folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan file, or installation folders on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Does not ask for confirmation</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undoes the last deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; fix the cause, then run das-setup undo again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an earlier deployment was interrupted; run das-setup undo first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (and %2 more)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>node.sh has ended unexpectedly, with exit code %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The status of the node is incomplete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>correct this setting: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its step was not awaited, and may still be running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to continue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not contain the product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpack the product pack there, or choose its zip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its JDBC driver is missing: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 GB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs, but the logs do not show whether it has joined</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because its files have changed since it started</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not part of this cluster, and stays as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server is still running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its folder is now %1: delete it once nobody needs it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the same command again to start that node first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>joins the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server has ended while other nodes were joining</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It runs, but is not in one cluster with %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An import signs in to at most %1 members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the settings as a YAML mapping of Ansible variables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set ansible_port to a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host allows sudo only in a terminal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove the option requiretty from the host&apos;s sudoers file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has no sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host does not allow %1 to use sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host&apos;s sudo does not allow %1 to become root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password for sudo is wrong</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again, and enter the password of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host requires a password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password, or set ansible_become_password in the settings file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key has changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The temporary folder on this computer does not allow programs to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set TMPDIR to a folder that is not mounted with noexec</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host key is not trusted yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the host key, or run ssh once to add it to the known hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host offers only old SSH algorithms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host name is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the name, or use the IP address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host refused the connection to the SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host timed out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The network has no route to the host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host closed the connection before the sign-in</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to the host was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH connection failed without a message</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh is not installed on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install the OpenSSH client</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ssh failed to start: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host did not finish the command within %1 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host sent too much output</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid SSH port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port is a number from 1 to 65535.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the port from your SSH configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid name for SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It could be mistaken for an option or an Ansible template.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name without spaces, braces or a leading hyphen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This part stayed on the node, because it could be a secret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit with das-setup test</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Run das-setup test on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8837,10 +9169,6 @@ before: %2</source>
         <translation>生成 Ansible playbook(&amp;A)</translation>
     </message>
     <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>通过 SSH，本机上的 Ansible 配置所有节点（或一个也不配置），然后按顺序启动它们。它使用您的 SSH 密钥登录。您可以随时停止和继续。</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>页面显示的内容</translation>
     </message>
@@ -8851,6 +9179,10 @@ before: %2</source>
     <message>
         <source>Up to date</source>
         <translation>最新</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10499,6 +10831,18 @@ before: %2</source>
         <source>Sign in</source>
         <translation>登录</translation>
     </message>
+    <message>
+        <source>SSH password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the SSH password for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
@@ -10691,24 +11035,8 @@ before: %2</source>
         <translation>按本机的 SSH 设置</translation>
     </message>
     <message>
-        <source>The user on the nodes who signs in with your SSH key. Leave it empty to use your SSH configuration.</source>
-        <translation>节点上使用您的 SSH 密钥登录的用户。留空则使用您的 SSH 配置。</translation>
-    </message>
-    <message>
         <source>Run ser&amp;vers as</source>
         <translation>服务器运行账户(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word for sudo</source>
-        <translation>sudo 密码(&amp;W)</translation>
-    </message>
-    <message>
-        <source>not required</source>
-        <translation>无需密码</translation>
-    </message>
-    <message>
-        <source>The sudo password on the nodes. It is not saved.</source>
-        <translation>节点上 sudo 所询问的密码。仅保存在内存中。</translation>
     </message>
     <message>
         <source>Deployment not started</source>
@@ -10787,10 +11115,6 @@ before: %2</source>
         <translation>正在更改 %1：第 %2 个，共 %3 个</translation>
     </message>
     <message>
-        <source>Create databases and ta&amp;bles</source>
-        <translation>创建数据库和表(&amp;K)</translation>
-    </message>
-    <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
         <translation>在首次启动前创建缺少的数据库和表。本机必须能访问数据库服务器。</translation>
     </message>
@@ -10811,10 +11135,6 @@ before: %2</source>
     <message>
         <source>The other nodes keep running.</source>
         <translation>其他节点正在运行，并保持原样。</translation>
-    </message>
-    <message>
-        <source>S&amp;how log</source>
-        <translation>显示日志(&amp;H)</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
@@ -10862,6 +11182,70 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key &amp;file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SSH pass&amp;word</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if SSH or sudo needs one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SS&amp;H port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create d&amp;atabases and tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the SSH settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Some host keys are unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Check the nodes to trust their keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
