@@ -21,7 +21,7 @@ struct Change {
     QString after;       ///< The new value with passwords masked.
     QString reason;      ///< The translated explanation of why the change is needed.
     bool secret = false; ///< True if the edit writes a password.
-    /// What the change means for a running server, according to the product profile.
+    /// The effect of this change on a running server, as the product profile declares it.
     EditEffect effect = EditEffect::NeedsRestart;
 };
 

@@ -18,7 +18,7 @@ namespace das {
 /// The deployment lock of a node, which a run holds from its first change to its end.
 struct DeploymentLock {
     QString runId;
-    QString holder; ///< Who started the run and when, for display.
+    QString holder; ///< The user, computer and start time of the run, for display.
 };
 
 /// Explains why an operation on a node has failed.
@@ -28,7 +28,7 @@ struct NodeFailure {
     bool isUnreachable = false; ///< True if ssh or sudo has failed, rather than node.sh.
 };
 
-/// What was observed on one node.
+/// The observed state of one node: its server process, files, lock and history.
 struct NodeState {
     QString node; ///< The node's ID, or KnownNode::displayName() if the plan no longer has it.
     QDateTime observedAt = {};

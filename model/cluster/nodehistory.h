@@ -55,7 +55,7 @@ struct AppliedBackup {
     bool operator==(const AppliedBackup &) const = default;
 };
 
-/// What earlier deployments have recorded on one node. resources/node/history.sh has the format.
+/// The records of earlier deployments on one node. resources/node/history.sh has the format.
 struct NodeHistory {
     QList<AppliedBackup> backups = {}; ///< Oldest first.
     QList<KnownNode> nodes = {};       ///< The nodes that may be part of the cluster.

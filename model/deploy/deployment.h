@@ -26,7 +26,7 @@ enum class StopRequest : quint8 {
     Now,       ///< Returns at once. A restart that is under way finishes on its host.
 };
 
-/// What a run is about to do, for the user to confirm.
+/// The planned actions of a deployment, which the user confirms before the first change.
 struct DeploymentReview {
     QList<NodeProgress> nodes;
     int removedNodeCount = 0;  ///< The nodes that stop because the plan no longer has them.

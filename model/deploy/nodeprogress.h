@@ -6,8 +6,8 @@ namespace das {
 
 struct Announcement;
 
-/// How far a node has come. Restored ends an undo, and Removed ends the removal of a node that the
-/// plan no longer has. The other values follow one another.
+/// The last step that a node has completed. A deployment goes from Waiting to Joined. An undo ends
+/// with Restored, and a node that the plan no longer has ends with Removed.
 enum class DeploymentStep : quint8 {
     Waiting,
     Reached,
@@ -25,12 +25,12 @@ struct NodeProgress {
     /// server is left as it is.
     int group = 0;
     DeploymentStep step = DeploymentStep::Waiting;
-    QString activity = {}; ///< What is being done on the node now. Empty if it is idle.
+    QString activity = {}; ///< The action that is in progress. Empty if the node is idle.
     bool hasFailed = false;
     bool hasChangedFiles = false;
-    QString plannedAction = {}; ///< What will be done and why. Empty in a first deployment.
+    QString plannedAction = {}; ///< The next action and its reason. Empty in a first deployment.
     QString message = {};       ///< The latest result, or the cause of the failure.
-    QString remedy = {};        ///< What to do about the failure. It may be empty.
+    QString remedy = {};        ///< The advice for correcting the failure. It may be empty.
     QStringList details = {};   ///< The end of the server's log, or the results of the host check.
     QString newHostKey = {};    ///< The fingerprint of a host key that the user has not trusted.
 

@@ -32,7 +32,7 @@ QHash<QString, FileRevisions> revisionsByPath(const NodeHistory &history)
     return revisions;
 }
 
-/// How a node differs from a bundle that was made from the product pack.
+/// The differences between a node's files and a bundle that was made from the product pack.
 struct HashComparison {
     QStringList differentPaths;
     bool hasEditedFiles = false; ///< If this is true, node.sh refuses the bundle.

@@ -15,7 +15,7 @@ struct PendingFileChange {
 
 /// The difference between the plan and the observed state of one node.
 struct PendingChanges {
-    NodeChanges bundle; ///< What node.sh installs. It skips the files that are already current.
+    NodeChanges bundle; ///< The files to install. node.sh skips those that are already current.
     QList<PendingFileChange> files = {};
     bool changesStartCommand = false;
 
