@@ -21,7 +21,7 @@ Result<QList<NodePlan>> chosenNodes(const ClusterWork &work, const QString &only
     for (const NodePlan &node : work.plan.nodes) {
         if (!only.isEmpty() && node.id != only)
             continue;
-        if (node.home.isEmpty())
+        if (node.folderOnThisComputer().isEmpty())
             return fail(Text::tr("the installation folder of %1 is missing; add its \"home\" to "
                                  "the plan, or create bundles")
                             .arg(node.id),
@@ -40,7 +40,7 @@ bool recover(const QList<NodePlan> &nodes, CommandContext &context)
 {
     QStringList homes;
     for (const NodePlan &node : nodes)
-        homes.append(node.home);
+        homes.append(node.folderOnThisComputer());
     const Result<QStringList> recovered = recoverInterruptedDeployments(homes);
     if (!recovered) {
         context.reportError(ExitFailure, recovered.error());
@@ -91,7 +91,7 @@ void runApply(CommandContext &context)
         return context.reportError(ExitUsage, nodes.error());
     QList<NodeStart> starts;
     for (const NodePlan &node : *nodes)
-        starts.append({node, node.home});
+        starts.append({node, node.folderOnThisComputer()});
     if (!loadPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
         return;
     if (!recover(*nodes, context))

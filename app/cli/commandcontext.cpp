@@ -120,8 +120,10 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
         connection.driverJar = toAbsolutePath(connection.driverJar);
     for (QString &jar : plan->deploymentSync.clientJars)
         jar = toAbsolutePath(jar);
-    for (NodePlan &node : plan->nodes)
+    for (NodePlan &node : plan->nodes) {
         node.snapshot = toAbsolutePath(node.snapshot);
+        node.localFolder = toAbsolutePath(node.localFolder);
+    }
     QString &keyFile = plan->ssh.keyFile;
     keyFile = toAbsolutePath(keyFile.startsWith("~/"_L1) ? QDir::homePath() + keyFile.sliced(1)
                                                          : keyFile);
@@ -208,7 +210,8 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
     // settings. So also inspect the installation folders of nodes that start from the product pack.
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
-            packs.homes.insert(surveyInstallationFolders({node.home}, work.plan.product));
+            packs.homes.insert(
+                surveyInstallationFolders({node.folderOnThisComputer()}, work.plan.product));
     }
     return packs;
 }

@@ -256,7 +256,7 @@ void runUndo(CommandContext &context)
             return;
         folders.clear();
         for (const NodePlan &node : work->plan.nodes)
-            folders.append(node.home);
+            folders.append(node.folderOnThisComputer());
         folders.removeDuplicates();
     }
     context.arguments[u"HOME"_s] = folders;

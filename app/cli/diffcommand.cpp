@@ -40,12 +40,15 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
             context.printMultilineText(diff.unified);
     };
     for (const NodePlan &node : nodes) {
-        const Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.home);
+        const Result<QList<DeployedFile>> deployedFiles =
+            readDeployedFiles(node.folderOnThisComputer());
         if (!deployedFiles)
             return context.reportError(ExitFailure, deployedFiles.error());
         if (deployedFiles->isEmpty())
             context.printMessage(Text::tr("%1: not deployed to %2")
-                                     .arg(node.id, node.home.isEmpty() ? u"-"_s : node.home));
+                                     .arg(node.id, node.folderOnThisComputer().isEmpty()
+                                                       ? u"-"_s
+                                                       : node.folderOnThisComputer()));
         for (const DeployedFile &file : *deployedFiles) {
             const QByteArray &deployedContent = file.written;
             const auto isBinary =

@@ -89,7 +89,7 @@ bool onlyReordersLines(const FileChange &change)
 Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const NodePlan &node,
                                   const PackSource &home)
 {
-    Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.home);
+    Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
     deployedFiles->removeIf([](const DeployedFile &file) {

@@ -251,7 +251,8 @@ Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
     const bool keepsMembershipSettings = m_plan.cluster.membership == Membership::KeepExisting;
     if ((keepsMembershipSettings || !node.templateNodeId.isEmpty()) &&
         PackFiles(m_packReader, m_profile).editedFiles().isEmpty() &&
-        (!node.templateNodeId.isEmpty() || hasEditedSettings(node.home, m_profile)))
+        (!node.templateNodeId.isEmpty() ||
+         hasEditedSettings(node.folderOnThisComputer(), m_profile)))
         return changesFromTemplateNode(m_profile, m_plan, node, m_secrets, m_packReader);
     return applyEdits(node).map([&](NodeChanges changes) {
         if (keepsMembershipSettings && !m_installedSettings->hasMemberDiscovery)

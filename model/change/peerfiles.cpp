@@ -141,13 +141,14 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
 Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const NodePlan &templateNode,
                                        const NodePlan &node)
 {
-    if (templateNode.snapshot.isEmpty() && !QFileInfo(templateNode.home).isDir())
+    if (templateNode.snapshot.isEmpty() && !QFileInfo(templateNode.folderOnThisComputer()).isDir())
         return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
                              "deploy over SSH, or enter a snapshot of %2")
                         .arg(node.id, templateNode.id));
-    Result<Snapshot> files = templateNode.snapshot.isEmpty()
-                                 ? readInstallationFolder(profile, templateNode.home)
-                                 : openSnapshot(templateNode.snapshot);
+    Result<Snapshot> files =
+        templateNode.snapshot.isEmpty()
+            ? readInstallationFolder(profile, templateNode.folderOnThisComputer())
+            : openSnapshot(templateNode.snapshot);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // Copy the start script only if both nodes have the same roles, because the script may
         // contain Java options that select the roles (facts: launcher, flags).

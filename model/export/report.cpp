@@ -147,9 +147,10 @@ QString writtenTable(const ClusterPlan &plan)
     const EnglishTextScope english;
     QMap<QString, QStringList> rows; // by time
     for (const NodePlan &node : plan.nodes) {
-        if (node.home.isEmpty() || !QFileInfo(node.home).isDir())
+        if (!QFileInfo(node.folderOnThisComputer()).isDir())
             continue;
-        for (const BackupSet &write : listBackups(node.home).value_or(QList<BackupSet>())) {
+        for (const BackupSet &write :
+             listBackups(node.folderOnThisComputer()).value_or(QList<BackupSet>())) {
             QStringList files;
             for (const SavedFile &file : write.files)
                 files.append(file.path.section(u'/', -1));

@@ -278,6 +278,9 @@ struct NodePlan {
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
+    /// A folder on this computer that a local deployment configures in place of `home`, such as a
+    /// copy that is later moved to the host. Bundles and deployments over SSH do not write to it.
+    QString localFolder;
     /// The path of the node's snapshot, a single file in which its configuration files are saved.
     /// If it is set, a deployment starts from the saved files instead of those of the product pack.
     QString snapshot;
@@ -286,9 +289,18 @@ struct NodePlan {
     QString templateNodeId;
     QJsonObject unknownKeys;
 
+    /// Returns the path of the node's installation folder on this computer: `localFolder` if it is
+    /// set, and otherwise `home`. The folder may not exist.
+    const QString &folderOnThisComputer() const
+    {
+        return localFolder.isEmpty() ? home : localFolder;
+    }
     /// Returns the path from which the node's configuration is read. This is the saved copy of its
-    /// configuration files if there is one, and otherwise the installation folder.
-    const QString &snapshotOrHomePath() const { return snapshot.isEmpty() ? home : snapshot; }
+    /// configuration files if there is one, and otherwise its folder on this computer.
+    const QString &snapshotOrHomePath() const
+    {
+        return snapshot.isEmpty() ? folderOnThisComputer() : snapshot;
+    }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
     bool operator==(const NodePlan &) const = default;
@@ -298,6 +310,8 @@ struct NodePlan {
 ///
 /// A plan may be incomplete or inconsistent; validate() reports its issues.
 struct ClusterPlan {
+    /// The name of the cluster as shown to users, such as "Orders". It may be empty.
+    QString name;
     QString product; ///< The ID of a ProductProfile, such as "wso2das-3.1.0".
     Pattern pattern = Pattern::FullyDistributed;
     /// The path of the product pack (the zip from WSO2, or its unpacked folder).

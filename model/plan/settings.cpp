@@ -84,6 +84,12 @@ constexpr SettingAccessor kServerTypeAccessor{
 // To add a setting to the plan, add a member in clusterplan.h and a row to one of these tables.
 
 constexpr Setting kPlanSettings[]{
+    {.key = "name"_L1,
+     .accessor = kPlainFieldAccessor<&ClusterPlan::name>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Cluster na&me"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "Names the plan file, the folder of the bundles and the cluster domain.")},
     {.key = "product"_L1, .accessor = kPlainFieldAccessor<&ClusterPlan::product>},
     {.key = "pattern"_L1, .accessor = kKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>},
     {.key = "source"_L1,
@@ -378,6 +384,9 @@ constexpr Setting kNodeSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Installation folder"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The folder on the node that contains the unpacked product pack (DAS_HOME).")},
+    {.key = "localFolder"_L1,
+     .accessor = kPlainFieldAccessor<&NodePlan::localFolder>,
+     .presence = OmittedIfDefault},
     {.key = "snapshot"_L1,
      .accessor = kPlainFieldAccessor<&NodePlan::snapshot>,
      .presence = OmittedIfDefault},

@@ -228,7 +228,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
         return;
     const auto startsFromProductPack = [&input](const NodePlan &node) {
         return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
-               input.packs.homes.value(node.home).editedFiles.isEmpty();
+               input.packs.homes.value(node.folderOnThisComputer()).editedFiles.isEmpty();
     };
     for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
         const bool suppliesNodeConfiguration =

@@ -21,7 +21,7 @@ namespace {
 /// Whether the node of a snapshot is on this computer, and was deployed to since.
 bool isDeployedHere(const NodePlan &node)
 {
-    const QFileInfo backups(backupFolder(node.home));
+    const QFileInfo backups(backupFolder(node.folderOnThisComputer()));
     if (!backups.isReadable() || backups.lastModified() < QFileInfo(node.snapshot).lastModified())
         return false;
     const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
@@ -39,7 +39,7 @@ WorkChanges::WorkChanges(const ClusterWork &work)
 Result<NodeChanges> WorkChanges::of(const NodeStart &start)
 {
     Result<NodeChanges> changes =
-        start.path == start.node.home ? ofHome(start.node) : ofPack(start);
+        start.path == start.node.folderOnThisComputer() ? ofHome(start.node) : ofPack(start);
     if (changes && !changes->refusalReason.isEmpty() && !m_work.isPreview)
         return fail(changes->refusalReason);
     return changes;
@@ -47,7 +47,7 @@ Result<NodeChanges> WorkChanges::of(const NodeStart &start)
 
 Result<NodeChanges> WorkChanges::ofHome(const NodePlan &node)
 {
-    if (!node.snapshot.isEmpty()) {
+    if (!node.snapshot.isEmpty() && node.localFolder.isEmpty()) {
         // This computer may have a folder of the same name.
         const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
         if (snapshot && snapshot->host != QSysInfo::machineHostName())
@@ -55,7 +55,7 @@ Result<NodeChanges> WorkChanges::ofHome(const NodePlan &node)
                             .arg(node.id, snapshot->host));
     }
     m_pack.reset();
-    return openPackOf(*m_work.profile, node.home).and_then([&](const auto &home) {
+    return openPackOf(*m_work.profile, node.folderOnThisComputer()).and_then([&](const auto &home) {
         return changesOfHome(m_changes, node, *home);
     });
 }
@@ -114,8 +114,9 @@ QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
 {
     QList<NodeStart> starts = startsOfBundles(work);
     for (auto &[node, path] : starts) {
-        if (node.snapshot.isEmpty() ? QFileInfo(node.home).isDir() : isDeployedHere(node))
-            path = node.home;
+        const bool prefersFolder = node.snapshot.isEmpty() || !node.localFolder.isEmpty();
+        if (prefersFolder ? QFileInfo(node.folderOnThisComputer()).isDir() : isDeployedHere(node))
+            path = node.folderOnThisComputer();
     }
     return starts;
 }
@@ -125,7 +126,7 @@ bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &prof
     return std::ranges::all_of(starts, [&profile](const NodeStart &start) {
         const bool isOwn =
             start.path == start.node.snapshot ||
-            (start.path == start.node.home &&
+            (start.path == start.node.folderOnThisComputer() &&
              readDeployedFiles(start.path).value_or(QList<DeployedFile>()).isEmpty());
         return isOwn && hasEditedSettings(start.path, profile);
     });

@@ -52,6 +52,18 @@ private slots:
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
     }
 
+    void local_folders_are_used_in_place_of_the_folders_on_the_hosts()
+    {
+        for (NodePlan &node : m_plan.nodes)
+            node.localFolder = std::exchange(node.home, u"/opt/on-the-host/"_s + node.id);
+        QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        QCOMPARE(runCliCommand({u"deploy"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
+        QVERIFY(test::snapshotTree(homes()) != m_stock);
+        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
+    }
+
     void second_apply_changes_nothing()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));

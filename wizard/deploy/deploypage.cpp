@@ -179,7 +179,8 @@ DeployTarget *DeployPage::presetTarget() const
     if (DeployTarget *last = m_ways->last(); last != nullptr)
         return last;
     const bool isElsewhere = std::ranges::none_of(plan().nodes, [](const NodePlan &node) {
-        return !node.home.isEmpty() && QFileInfo(node.home).isDir();
+        return !node.folderOnThisComputer().isEmpty() &&
+               QFileInfo(node.folderOnThisComputer()).isDir();
     });
     return isElsewhere && findAnsible() ? m_rollout : m_bundles;
 }

@@ -25,10 +25,10 @@ QString momentText(const QDateTime &when)
 
 BackupHome homeOf(const NodePlan &node, const QList<RestoredFile> &files)
 {
-    BackupHome home{.node = node.id, .home = node.home, .files = files};
+    BackupHome home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
     QDateTime editedAt;
     for (const RestoredFile &file : editedFiles(home)) {
-        const QFileInfo info(node.home + u'/' + file.file.path);
+        const QFileInfo info(node.folderOnThisComputer() + u'/' + file.file.path);
         const QDateTime time = info.exists() ? info.lastModified() : QDateTime::currentDateTime();
         editedAt = editedAt.isValid() ? std::min(editedAt, time) : time;
     }
@@ -43,7 +43,7 @@ FoundBackups backupsOf(const DeploymentRecord &record)
     found.rolledOut = record.plan;
     for (const NodePlan &node : record.plan.nodes) {
         if (record.nodes.contains(node.id))
-            found.homes.append({.node = node.id, .home = node.home});
+            found.homes.append({.node = node.id, .home = node.folderOnThisComputer()});
     }
     return found;
 }
@@ -55,7 +55,8 @@ FoundBackups backupsOf(const LocalDeployment &deployment, const ClusterPlan &pla
     QList<BackupSet> remaining =
         deployment.sets; // Nodes on different hosts can have the same path.
     for (const NodePlan &node : plan.nodes) {
-        const auto set = std::ranges::find(remaining, node.home, &BackupSet::home);
+        const auto set =
+            std::ranges::find(remaining, node.folderOnThisComputer(), &BackupSet::home);
         if (set == remaining.end())
             continue;
         if (const Result<QList<RestoredFile>> files = filesToRestore(*set))
@@ -75,8 +76,10 @@ FoundBackups findBackups(const ClusterPlan &plan)
     FoundBackups found;
     QStringList homes;
     for (const NodePlan &node : plan.nodes) {
-        if (!node.home.isEmpty() && QFileInfo(node.home).isDir() && !homes.contains(node.home))
-            homes.append(node.home);
+        if (!node.folderOnThisComputer().isEmpty() &&
+            QFileInfo(node.folderOnThisComputer()).isDir() &&
+            !homes.contains(node.folderOnThisComputer()))
+            homes.append(node.folderOnThisComputer());
     }
     const Result<QStringList> interrupted = interruptedHomes(homes);
     if (interrupted && !interrupted->isEmpty()) {

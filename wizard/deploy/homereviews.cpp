@@ -13,25 +13,27 @@ namespace {
 
 Result<> fillIn(HomeReview &review, const ClusterWork &input, const NodePlan &node)
 {
-    const Result<QStringList> interrupted = interruptedHomes({node.home});
+    const Result<QStringList> interrupted = interruptedHomes({node.folderOnThisComputer()});
     if (!interrupted)
         return tl::unexpected(interrupted.error());
     review.isInterrupted = !interrupted->isEmpty();
-    const Result<std::unique_ptr<PackSource>> pack = openPackOf(*input.profile, node.home);
+    const Result<std::unique_ptr<PackSource>> pack =
+        openPackOf(*input.profile, node.folderOnThisComputer());
     if (!pack)
         return tl::unexpected(pack.error());
     review.server = serverProcessId(**pack, *input.profile);
-    const Result<NodeChanges> changes = WorkChanges(input).of({node, node.home});
+    const Result<NodeChanges> changes = WorkChanges(input).of({node, node.folderOnThisComputer()});
     if (!changes)
         return tl::unexpected(changes.error());
-    review.changes = {node.id, node.home, changes->files};
+    review.changes = {node.id, node.folderOnThisComputer(), changes->files};
     return {};
 }
 
 HomeReview reviewOf(const ClusterWork &input, const NodePlan &node)
 {
-    HomeReview review{{node.id, node.home, {}}, {}, {}, {}, {}};
-    review.isHere = !node.home.isEmpty() && QFileInfo(node.home).isDir();
+    HomeReview review{{node.id, node.folderOnThisComputer(), {}}, {}, {}, {}, {}};
+    review.isHere =
+        !node.folderOnThisComputer().isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
     if (!review.isHere)
         return review;
     if (const Result<> filled = fillIn(review, input, node); !filled)

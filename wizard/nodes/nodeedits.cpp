@@ -126,6 +126,7 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         copy.managementHostName.clear();
         copy.database.clear();
         copy.home.clear();
+        copy.localFolder.clear();
         copy.snapshot.clear();
         fillNamesFromTemplate(plan, originalNode, copy);
         freePorts.assignPorts(copy);

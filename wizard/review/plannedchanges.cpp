@@ -40,7 +40,8 @@ void PlannedChanges::request()
     if (input.profile == nullptr)
         return setNotPossible({tr("Choose a supported product")}, u"product"_s);
     const auto hasFiles = [this](const NodePlan &node) {
-        return !node.snapshot.isEmpty() || m_session.packs().homes.contains(node.home);
+        return !node.snapshot.isEmpty() ||
+               m_session.packs().homes.contains(node.folderOnThisComputer());
     };
     if (input.source.isEmpty() &&
         (input.plan.nodes.isEmpty() || !std::ranges::all_of(input.plan.nodes, hasFiles)))

@@ -267,11 +267,12 @@ Result<> PlanSession::open(const QString &path)
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
-    // A node's snapshot is a saved copy of its configuration files. The plan file stores the
-    // snapshot's path relative to itself, so make the path absolute.
+    // The plan file may store these paths relative to itself, but the model needs absolute paths.
     for (NodePlan &node : plan->nodes) {
-        if (!node.snapshot.isEmpty())
-            node.snapshot = QFileInfo(path).absoluteDir().absoluteFilePath(node.snapshot);
+        for (QString *nodePath : {&node.snapshot, &node.localFolder}) {
+            if (!nodePath->isEmpty())
+                *nodePath = QDir::cleanPath(QFileInfo(path).dir().absoluteFilePath(*nodePath));
+        }
     }
     start(*plan, false, QFileInfo(path).absoluteFilePath());
     m_savedFileContent = *bytes;
