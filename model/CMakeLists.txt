@@ -62,6 +62,7 @@ set(sources
     pack/packsurvey.cpp
     pack/snapshot.cpp
     pack/packfiles.cpp
+    pack/unpack.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
     home/home.cpp

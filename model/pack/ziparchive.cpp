@@ -104,6 +104,17 @@ QString zipErrorText(zip_error_t *error)
     return QString::fromUtf8(zip_error_strerror(error));
 }
 
+unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index)
+{
+    zip_uint8_t creatorOperatingSystem = ZIP_OPSYS_DOS;
+    zip_uint32_t externalFileAttributes = 0;
+    if (zip_file_get_external_attributes(archive, index, 0, &creatorOperatingSystem,
+                                         &externalFileAttributes) != 0 ||
+        creatorOperatingSystem != ZIP_OPSYS_UNIX)
+        return 0;
+    return externalFileAttributes >> 16U;
+}
+
 Result<ZipArchive> openZip(const QString &path)
 {
     int errorCode = 0;

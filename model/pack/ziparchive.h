@@ -23,6 +23,9 @@ using ZipFile = std::unique_ptr<zip_file_t, ZipDeleter>;
 /// Returns libzip's message for `error`.
 QString zipErrorText(zip_error_t *error);
 
+/// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
+unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index);
+
 /// Maps the files of a product pack to the entries of its zip.
 struct ZipIndex {
     /// The common prefix of the entry names, such as "wso2das-3.0.0/". It may be empty.

@@ -14,18 +14,6 @@ namespace das {
 
 namespace {
 
-/// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
-unsigned unixMode(zip_t *archive, zip_uint64_t index)
-{
-    zip_uint8_t creatorOperatingSystem = ZIP_OPSYS_DOS;
-    zip_uint32_t externalFileAttributes = 0;
-    if (zip_file_get_external_attributes(archive, index, 0, &creatorOperatingSystem,
-                                         &externalFileAttributes) != 0 ||
-        creatorOperatingSystem != ZIP_OPSYS_UNIX)
-        return 0;
-    return externalFileAttributes >> 16U;
-}
-
 class ZipPack : public PackSource {
 public:
     ZipPack(ZipArchive archive, QString file, ZipIndex index)
@@ -63,7 +51,7 @@ Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
 
 Result<PackFile> ZipPack::readEntry(const QString &path, zip_uint64_t index) const
 {
-    const unsigned mode = unixMode(m_archive.get(), index);
+    const unsigned mode = unixModeOfEntry(m_archive.get(), index);
     if ((mode & S_IFMT) != 0 && !S_ISREG(mode))
         return fail(Text::tr("is not a regular file; download the product pack again"),
                     describe(path));

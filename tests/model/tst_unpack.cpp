@@ -1,0 +1,71 @@
+#include "export/bundle.h"
+#include "export/zipwriter.h"
+#include "pack/unpack.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+namespace {
+
+QString writePackZip(const QTemporaryDir &folder, QList<BundleFile> files)
+{
+    files.prepend({u"das/bin/version.txt"_s, "version"});
+    const QString path = folder.filePath(u"pack.zip"_s);
+    const Result<> written = zipOf(files).and_then(
+        [&path](const Zip &zip) { return writeFile(path, zip.bytes, kPublicFileMode); });
+    return written ? path : QString();
+}
+
+QStringList entriesOf(const QTemporaryDir &folder)
+{
+    return QDir(folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
+}
+
+} // namespace
+
+class TestUnpack : public QObject {
+    Q_OBJECT
+
+private slots:
+    void files_keep_content_and_permissions_without_the_top_folder()
+    {
+        const QTemporaryDir folder;
+        const QByteArray large(200'000, 'x');
+        const QString zip = writePackZip(folder, {{u"das/bin/start.sh"_s, large, 0755}});
+        const QString home = folder.filePath(u"new/home"_s);
+        QVERIFY_OK(unpackPack(zip, home));
+        QCOMPARE(readFile(home + u"/bin/start.sh"_s).value_or(QByteArray()), large);
+        QVERIFY(QFileInfo(home + u"/bin/start.sh"_s).isExecutable());
+        QVERIFY(!QFileInfo(home + u"/bin/version.txt"_s).isExecutable());
+    }
+
+    void folder_with_files_is_not_replaced()
+    {
+        const QTemporaryDir folder;
+        const QString home = folder.filePath(u"home"_s);
+        QVERIFY(QDir().mkpath(home + u"/mine"_s));
+        QVERIFY_ERROR(unpackPack(writePackZip(folder, {}), home), home);
+        QCOMPARE(QDir(home).entryList(QDir::Dirs | QDir::NoDotAndDotDot), QStringList{u"mine"_s});
+    }
+
+    void cancelled_call_leaves_nothing()
+    {
+        const QTemporaryDir folder;
+        const QString zip = writePackZip(folder, {{u"das/second"_s, "2"}});
+        int checkCount = 0;
+        QVERIFY_ERROR(unpackPack(zip, folder.filePath(u"home"_s), [&] { return ++checkCount > 1; }),
+                      u"cancelled"_s);
+        QCOMPARE(entriesOf(folder), QStringList{u"pack.zip"_s});
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestUnpack)
+#include "tst_unpack.moc"
