@@ -102,19 +102,16 @@ set(sources
     validate/validate.cpp
     topology/cards.cpp
     topology/diagrampage.cpp
-    topology/lanelayout.cpp
-    topology/lanes.cpp
+    topology/groupgrid.cpp
+    topology/groups.cpp
     topology/portsummary.cpp
     topology/primitives.cpp
-    topology/servicelayout.cpp
     topology/services.cpp
-    topology/slidelayout.cpp
     topology/textmeasure.cpp
     topology/topologycolours.cpp
     topology/topologylayout.cpp
     topology/topologystate.cpp
     topology/topologysvg.cpp
-    topology/topologytable.cpp
     export/ansible.cpp
     export/ansiblevars.cpp
     export/runbooksteps.cpp

@@ -37,14 +37,14 @@ add_library(das_wizard STATIC
     deploy/rolloutmodel.cpp
     deploy/rollouttarget.cpp
     deploymentsync/deploymentsyncpage.cpp
+    diagram/accessiblediagram.cpp
     diagram/diagramexport.cpp
     diagram/diagrampainter.cpp
-    diagram/diagramscene.cpp
     diagram/diagramtoolbar.cpp
     diagram/diagramview.cpp
+    diagram/plandrawing.cpp
     diagram/selectionpanel.cpp
     diagram/topologypage.cpp
-    diagram/topologytableview.cpp
     eventstore/eventstorepage.cpp
     eventstore/hadoophosts.cpp
     eventstore/hostsmodel.cpp

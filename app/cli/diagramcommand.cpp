@@ -1,7 +1,6 @@
 #include "cli/commands.h"
 
 #include "support/text.h"
-#include "topology/slidelayout.h"
 #include "topology/topologylayout.h"
 #include "topology/topologysvg.h"
 
@@ -19,10 +18,8 @@ void drawDiagram(CommandContext &context)
         return;
     const TopologyState state = topologyState(work->plan, validate(work->plan, work->profile));
     const QString name = QFileInfo(file).completeBaseName();
-    const QByteArray svg = context.hasFlag(u"--slide"_s)
-                               ? topologyFigure(layoutSlide(name, work->plan, work->profile, {}))
-                               : topologySvg(layoutTopology(work->plan, work->profile, state),
-                                             svgTitle(name, work->plan, work->profile, {}));
+    const QByteArray svg = topologySvg(layoutTopology(work->plan, work->profile, state),
+                                       svgTitle(name, work->plan, work->profile, {}));
     context.write(context.text(u"--out"_s), svg);
 }
 
@@ -36,9 +33,7 @@ Command diagramCommand()
             {u"das-setup diagram orders.dasplan --out orders.svg"_s},
             {planOption(),
              {u"--out"_s, OptionKind::Required, Text::tr("The SVG file to create"), u"FILE.svg"_s,
-              Completion::file(u"svg"_s)},
-             {u"--slide"_s, OptionKind::Flag,
-              Text::tr("Draws the flow of events in 16:9, for a presentation")}},
+              Completion::file(u"svg"_s)}},
             drawDiagram};
 }
 

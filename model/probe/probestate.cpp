@@ -12,7 +12,7 @@ Mark toDiagramMark(ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Skipped:
-        return Mark::Untested;
+        return Mark::Unknown;
     case ProbeStatus::Passed:
         return Mark::Passed;
     case ProbeStatus::Warned:

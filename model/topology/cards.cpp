@@ -2,215 +2,164 @@
 
 #include "support/text.h"
 #include "topology/primitives.h"
+#include "topology/textmeasure.h"
 
 #include <algorithm>
-#include <array>
+#include <cmath>
 
 namespace das {
 
 namespace {
 
-constexpr int kMaxFullCards = 16;
-constexpr int kMaxCompactCards = 60;
-constexpr qreal kCardTextX = 14;
-constexpr qreal kTextRight = 8;
-constexpr qreal kCardBadge = 15;
-constexpr qreal kArrow = 14;
-constexpr qreal kTileBadge = 13;
-constexpr qreal kTileArrow = 9;
-constexpr int kTileDigits = 4;
+struct CardMetrics {
+    qreal iconSize;
+    qreal textIndent;
+    qreal minimumWidth;
+    qreal maximumWidth;
+    qreal height;
+    TextStyle name;
+};
+constexpr CardMetrics kFullCard{18, 35, 164, 290, 62, {13, true}};
+constexpr CardMetrics kCompactCard{15, 26, 84, 190, 27, {12}};
+constexpr qreal kCardRightMargin = 7;
+constexpr qreal kCardLineHeight = 16;
+constexpr TextStyle kCardDetailStyle{11, false, ColourRole::Secondary};
 
-/// In the order of the bands of a stripe.
-constexpr std::array kRoleLooks{
-    RoleLook{Role::Receiver, QT_TRANSLATE_NOOP("das", "Receiver"),
-             QT_TRANSLATE_NOOP("das", "Receivers"), ColourRole::ReceiverStripe,
-             ColourRole::ReceiverTile, ColourRole::ReceiverLane},
-    RoleLook{Role::Indexer, QT_TRANSLATE_NOOP("das", "Indexer"),
-             QT_TRANSLATE_NOOP("das", "Indexers"), ColourRole::IndexerStripe,
-             ColourRole::IndexerTile, ColourRole::IndexerLane},
-    RoleLook{Role::Analyzer, QT_TRANSLATE_NOOP("das", "Analyzer"),
-             QT_TRANSLATE_NOOP("das", "Analyzers"), ColourRole::AnalyzerStripe,
-             ColourRole::AnalyzerTile, ColourRole::AnalyzerLane},
-    RoleLook{Role::Dashboard, QT_TRANSLATE_NOOP("das", "Dashboard"),
-             QT_TRANSLATE_NOOP("das", "Dashboards"), ColourRole::DashboardStripe,
-             ColourRole::DashboardTile, ColourRole::DashboardLane},
+const CardMetrics &metricsOf(CardStyle style)
+{
+    return style == CardStyle::Full ? kFullCard : kCompactCard;
+}
+
+QString cardStatus(const ElementState &state)
+{
+    if (!state.status.isEmpty())
+        return state.status;
+    switch (state.mark) {
+    case Mark::None:
+    case Mark::Busy:
+        break;
+    case Mark::Unknown:
+        return Text::tr("Not tested");
+    case Mark::Passed:
+        return Text::tr("Test passed");
+    case Mark::Warning:
+        return Text::tr("Warning");
+    case Mark::Error:
+        return state.reachable ? Text::tr("Error") : Text::tr("No response");
+    }
+    return {};
+}
+
+DiagramBox cardBox(const Card &card, const QRectF &rect)
+{
+    DiagramBox box{.id = card.boxId,
+                   .rect = rect,
+                   .radius = 6,
+                   .edge = ColourRole::Edge,
+                   .where = card.where,
+                   .label = cardLabel(card)};
+    for (const QString &detail : {card.address, card.roles, card.state.issue}) {
+        if (!detail.isEmpty())
+            box.details.append(drawable(detail));
+    }
+    if (card.state.mark >= Mark::Warning) {
+        box.fill = card.state.mark == Mark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
+        box.edge = markColour(card.state.mark);
+        box.edgeWidth = 1.5;
+    }
+    return box;
+}
+
+/// Adds the badges from right to left on the top edge of the card, as far as they fit.
+void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRect)
+{
+    constexpr qreal kHeight = 14;
+    constexpr qreal kPadding = 5;
+    constexpr qreal kFontSize = 10;
+    qreal right = cardRect.right() - kCardRightMargin;
+    for (const Badge &badge : card.state.badges) {
+        const qreal room = right - cardRect.left() - 3 * kPadding;
+        const qreal width = std::min(textWidth(drawable(badge.text), kFontSize), room);
+        if (room < 3 * kFontSize)
+            return;
+        const QRectF rect(right - width - 2 * kPadding, cardRect.top() - kHeight / 2 - 2,
+                          width + 2 * kPadding, kHeight);
+        const QString id = u"badge:%1"_s.arg(diagram.boxes.size());
+        diagram.boxes.append({id, BoxKind::Badge, rect, kHeight / 2,
+                              badge.isEmphasised ? ColourRole::Secondary : ColourRole::Canvas,
+                              badge.isEmphasised ? ColourRole::Secondary : ColourRole::Edge});
+        addText(
+            diagram, id, badge.text, {rect.center(), width, TextAnchor::Middle},
+            {kFontSize, false, badge.isEmphasised ? ColourRole::Canvas : ColourRole::Secondary});
+        right = rect.left() - 4;
+    }
+}
+
+struct CardLine {
+    QString text;
+    TextStyle style;
 };
 
-QString shownId(const NodePlan &node)
+QList<CardLine> cardLines(const Card &card, CardStyle style)
 {
-    return node.id.isEmpty() ? Text::tr("(no id)") : node.id;
-}
-
-QString shownIp(const NodePlan &node)
-{
-    return node.ip.isEmpty() ? Text::tr("no address") : node.ip;
-}
-
-/// "HTTPS 9444, offset 1"
-QString portLine(const NodeCard &card)
-{
-    QStringList parts;
-    if (const int https = card.port("https"_L1); https > 0)
-        parts.append(u"HTTPS %1"_s.arg(https));
-    if (card.node.portOffset != 0)
-        parts.append(Text::tr("offset %1").arg(card.node.portOffset));
-    return parts.join(", "_L1);
-}
-
-/// What tells the tile from its neighbours: the number that the id ends with, else the id.
-QString tileText(const NodePlan &node)
-{
-    qsizetype digits = 0;
-    while (digits < node.id.size() && node.id[node.id.size() - 1 - digits].isDigit())
-        ++digits;
-    if (digits == 0)
-        return shownId(node);
-    return digits > kTileDigits ? u'…' + node.id.right(kTileDigits - 1) : node.id.right(digits);
-}
-
-QString toolTip(const NodeCard &card)
-{
-    QStringList lines{shownId(card.node), clusterAddress(card.node), portLine(card)};
-    if (card.commits)
-        lines.append(Text::tr("commits to Subversion"));
-    lines.append(card.state.issue);
-    lines.removeAll(QString());
-    return lines.join(u'\n');
-}
-
-bool hasBadge(const NodeCard &card)
-{
-    return card.state.mark != Mark::None;
-}
-
-/// Id, badge and arrow, all in one row. The id takes what the others leave.
-void addHeadRow(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect, qreal y,
-                const TextStyle &style)
-{
-    qreal right = rect.right() - kTextRight;
-    if (hasBadge(card)) {
-        addMark(diagram, card.boxId, card.state.mark,
-                {right - kCardBadge, y - kCardBadge / 2, kCardBadge, kCardBadge});
-        right -= kCardBadge + 4;
-    }
-    if (card.commits) {
-        addIcon(diagram, card.boxId, u"commit"_s, {right - kArrow, y - kArrow / 2, kArrow, kArrow});
-        right -= kArrow + 4;
-    }
-    const qreal x = rect.left() + kCardTextX;
-    addText(diagram, card.boxId, shownId(card.node), {{x, y}, right - x}, style);
-}
-
-void addFull(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect)
-{
-    const qreal x = rect.left() + kCardTextX;
-    const qreal width = rect.width() - kCardTextX - kTextRight;
-    const qreal top = rect.top() + (card.hasPortsOfAll ? 7 : 0);
-    addHeadRow(diagram, card, rect, top + 15, {13, true, ColourRole::Text});
-    addText(diagram, card.boxId, clusterAddress(card.node), {{x, top + 33}, width},
-            {12, false, ColourRole::Text});
-    if (!card.hasPortsOfAll)
-        addText(diagram, card.boxId, portLine(card), {{x, top + 49.5}, width},
-                {11, false, ColourRole::Secondary});
-}
-
-void addCompact(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect)
-{
-    const qreal x = rect.left() + kCardTextX;
-    addHeadRow(diagram, card, rect, rect.top() + 12, {12, true, ColourRole::Text});
-    addText(diagram, card.boxId, shownIp(card.node),
-            {{x, rect.top() + 27}, rect.width() - kCardTextX - kTextRight},
-            {11, false, ColourRole::Secondary});
-}
-
-void addTile(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect)
-{
-    qreal right = rect.right();
-    if (card.commits) {
-        right -= kTileArrow;
-        addIcon(diagram, card.boxId, u"commit"_s,
-                {right - 1, rect.top() + 3, kTileArrow, kTileArrow});
-    }
-    addText(diagram, card.boxId, tileText(card.node),
-            {{(rect.left() + right) / 2, rect.center().y()},
-             right - rect.left() - 1,
-             TextAnchor::Middle},
-            {11, hasBadge(card), ColourRole::Text});
-    addMark(diagram, card.boxId, card.state.mark,
-            {rect.right() - kTileBadge / 2 - 1, rect.top() - kTileBadge / 2 + 1, kTileBadge,
-             kTileBadge});
+    QList<CardLine> lines{{card.name, metricsOf(style).name}};
+    if (style == CardStyle::Compact)
+        return lines;
+    lines.append({card.address, kCardDetailStyle});
+    if (card.showsRoles)
+        lines.append({card.roles, kCardDetailStyle});
+    if (const QString status = cardStatus(card.state); !status.isEmpty())
+        lines.append({status, {kCardDetailStyle.pixelSize, false, markColour(card.state.mark)}});
+    return lines;
 }
 
 } // namespace
 
-Density densityFor(qsizetype nodes)
+QSizeF cardSize(const QList<Card> &cards, CardStyle style)
 {
-    if (nodes <= kMaxFullCards)
-        return Density::Full;
-    return nodes <= kMaxCompactCards ? Density::Compact : Density::Tile;
-}
-
-CardSize cardSize(Density density)
-{
-    switch (density) {
-    case Density::Full:
-        return {{176, 62}, 8};
-    case Density::Compact:
-        return {{116, 38}, 6};
-    case Density::Tile:
-        break;
+    const CardMetrics &metrics = metricsOf(style);
+    qreal widestText = 0;
+    bool hasRolesLine = false;
+    for (Card card : cards) {
+        card.state = {};
+        hasRolesLine = hasRolesLine || (card.showsRoles && style == CardStyle::Full);
+        for (const CardLine &line : cardLines(card, style))
+            widestText = std::max(
+                widestText, textWidth(drawable(line.text), line.style.pixelSize, line.style.bold));
     }
-    return {{31, 21}, 4};
+    return {std::clamp(std::ceil(metrics.textIndent + widestText + kCardRightMargin + 1),
+                       metrics.minimumWidth, metrics.maximumWidth),
+            metrics.height + (hasRolesLine ? kCardLineHeight : 0)};
 }
 
-void addCard(TopologyDiagram &diagram, const NodeCard &card, Density density, QPointF at)
+void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect)
 {
-    DiagramBox box{.id = card.boxId,
-                   .kind = BoxKind::Node,
-                   .where = card.where,
-                   .rect = QRectF(at, cardSize(density).size),
-                   .radius = density == Density::Tile ? 3.0 : 4.0,
-                   .toolTip = toolTip(card)};
-    if (density == Density::Tile) {
-        colourBox(box, card.state.mark, lookOf(card.node.roles).tile);
-        box.edgeWidth = box.fill == ColourRole::Canvas ? 1 : 1.6;
-    } else {
-        colourBox(box, card.state.mark, ColourRole::Edge);
-        for (const RoleLook &look : kRoleLooks) {
-            if (card.node.roles.testFlag(look.role))
-                box.stripe.append(look.stripe);
-        }
+    const CardMetrics &metrics = metricsOf(style);
+    diagram.boxes.append(cardBox(card, rect));
+    const Mark mark = card.state.mark;
+    addIcon(diagram, card.boxId, mark == Mark::None ? card.icon : markIcon(mark),
+            {rect.left() + metrics.textIndent / 2 + 1, rect.center().y()}, metrics.iconSize,
+            markColour(mark));
+
+    const QList<CardLine> lines = cardLines(card, style);
+    TextPlace place{{rect.left() + metrics.textIndent,
+                     rect.center().y() - kCardLineHeight * qreal(lines.size() - 1) / 2},
+                    rect.width() - metrics.textIndent - kCardRightMargin};
+    for (const CardLine &line : lines) {
+        addText(diagram, card.boxId, line.text, place, line.style);
+        place.middle.ry() += kCardLineHeight;
     }
-    diagram.boxes.append(box);
-    switch (density) {
-    case Density::Full:
-        return addFull(diagram, card, box.rect);
-    case Density::Compact:
-        return addCompact(diagram, card, box.rect);
-    case Density::Tile:
-        return addTile(diagram, card, box.rect);
-    }
+    if (style == CardStyle::Full)
+        addBadges(diagram, card, rect);
 }
 
-int NodeCard::port(QLatin1StringView id) const
+QString cardLabel(const Card &card)
 {
-    const auto found = std::ranges::find(ports, id, &EffectivePort::id);
-    return found == ports.end() ? 0 : found->number;
-}
-
-RoleLook lookOf(Roles roles)
-{
-    for (const RoleLook &look : kRoleLooks) {
-        if (roles == look.role)
-            return look;
-    }
-    return {Role::Receiver, "", "", ColourRole::None, ColourRole::MixedTile, ColourRole::MixedLane};
-}
-
-QString clusterAddress(const NodePlan &node)
-{
-    const QString ip = node.ip.contains(u':') ? u'[' + node.ip + u']' : shownIp(node);
-    return ip + u':' + QString::number(node.port);
+    QStringList parts{card.name, cardStatus(card.state)};
+    for (const Badge &badge : card.state.badges)
+        parts.append(badge.text);
+    parts.removeAll(QString());
+    return drawable(parts.join(", "_L1));
 }
 
 } // namespace das

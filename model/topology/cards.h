@@ -1,63 +1,33 @@
 #pragma once
 
-#include "profile/ports.h"
 #include "topology/topologydiagram.h"
 #include "topology/topologystate.h"
 
-#include <QSizeF>
-
 namespace das {
 
-/// How much of a node is drawn; decided by the plan alone, never by the zoom.
-enum class Density : quint8 { Full, Compact, Tile };
-Density densityFor(qsizetype nodes);
-
-struct CardSize {
-    QSizeF size;
-    qreal gap = 0;
-
-    qreal across(qsizetype count) const { return extent(count, size.width()); }
-    qreal down(qsizetype count) const { return extent(count, size.height()); }
-
-private:
-    qreal extent(qsizetype count, qreal one) const
-    {
-        return static_cast<qreal>(count) * (one + gap) - gap;
-    }
-};
-CardSize cardSize(Density density);
-
-/// A node with what is known about it.
-struct NodeCard {
-    NodePlan node;
-    QString where; ///< key of the plan file
+/// The content of the card of a node or a service.
+struct Card {
     QString boxId;
-    ElementState state;
-    QList<EffectivePort> ports;
-    bool commits = false;
-    bool hasPortsOfAll = false; ///< the frame shows them once
-
-    /// The number of the port of that id; 0: not known.
-    int port(QLatin1StringView id) const;
+    QString where; ///< The plan key of the node or service.
+    QString icon;  ///< The icon that is shown while the state has no mark.
+    QString name;
+    QString address;
+    QString roles = {};
+    /// True if the roles are drawn, because the title of the card's group does not name them all.
+    bool showsRoles = false;
+    ElementState state = {};
 };
 
-/// Draws the node with its top left corner at `at`.
-void addCard(TopologyDiagram &diagram, const NodeCard &card, Density density, QPointF at);
+/// Large clusters have compact cards, which show only the name and the icon of the state.
+enum class CardStyle : quint8 { Full, Compact };
 
-/// Names and colours of the nodes of a role.
-struct RoleLook {
-    Role role;
-    const char *singular; ///< translated in context "das"
-    const char *plural;
-    ColourRole stripe;
-    ColourRole tile;
-    ColourRole lane;
-};
+/// Returns the size that suits all of `cards`. It does not depend on their state, so that the
+/// drawing does not move when a state changes.
+QSizeF cardSize(const QList<Card> &cards, CardStyle style);
 
-/// For several roles or none: the colours of mixed tiles and lanes, and nothing else.
-RoleLook lookOf(Roles roles);
+void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect);
 
-/// "192.0.2.205:4000", IPv6 in brackets.
-QString clusterAddress(const NodePlan &node);
+/// Returns the name and the state of `card`, such as "receiver1, Running, Active".
+QString cardLabel(const Card &card);
 
 } // namespace das

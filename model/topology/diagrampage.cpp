@@ -26,7 +26,7 @@ QString patternTitle(Pattern pattern)
     return Text::tr("custom");
 }
 
-/// "1 node", "7 nodes"; nothing for 0.
+/// Appends a text such as "1 node" or "7 nodes", unless `count` is 0.
 void appendCount(QStringList &parts, qsizetype count, const QString &one, const QString &many)
 {
     if (count == 1)
@@ -57,9 +57,11 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
     const QString origin = elidedMiddle(drawable(title.origin), room.width() / 2, 12);
     const qreal nameWidth = room.width() - textWidth(origin, 12) - kMargin;
     DiagramPage page;
-    page.origin = {kMargin, kMargin + kTitleHeight};
     page.scale = std::min({kMaxScale, room.width() / diagram.bounds.width(),
                            room.height() / diagram.bounds.height()});
+    page.origin =
+        QPointF(kDiagramPageSize.width() / 2, kMargin + kTitleHeight + room.height() / 2) -
+        diagram.bounds.center() * page.scale;
     constexpr TextStyle kName{20, true};
     constexpr TextStyle kAbout{12, false, ColourRole::Secondary};
     const QString name = elidedMiddle(drawable(title.name), nameWidth, 20, true);

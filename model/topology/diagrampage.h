@@ -8,28 +8,29 @@
 
 namespace das {
 
-/// What stands above the drawing on a page.
+/// The texts above the drawing on an exported page.
 struct SvgTitle {
-    QString name;        ///< of the plan
-    QString summary;     ///< product, pattern, nodes, counts of issues
-    QString origin = {}; ///< program and date; empty where the same plan must give the same bytes
+    QString name;    ///< The name of the plan.
+    QString summary; ///< The product, the pattern, and the numbers of nodes and issues.
+    /// The program and the date. It is empty where the same plan must give the same bytes.
+    QString origin = {};
 };
 
-/// The title of a plan, without `origin`.
+/// Returns the title of a plan, without an origin.
 SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const ProductProfile *profile,
                   const TopologyState &state);
 
-/// A4 landscape at 96 dots an inch.
+/// The size of A4 in landscape orientation, at 96 dots per inch.
 inline constexpr QSizeF kDiagramPageSize{1123, 794};
 
-/// A drawing on a sheet of paper: what every export shows.
+/// The positions of the title and the drawing on an exported page.
 struct DiagramPage {
-    QList<DiagramText> title; ///< in units of the page
-    QPointF origin;           ///< where the drawing begins
-    qreal scale = 1;          ///< of the drawing
+    QList<DiagramText> title; ///< The texts, in the units of the page.
+    QPointF origin;           ///< The position of the drawing's point (0, 0) on the page.
+    qreal scale = 1;
 };
 
-/// Places drawing and title on a page of kDiagramPageSize.
+/// Centres the drawing below the title on a page of kDiagramPageSize.
 DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title);
 
 } // namespace das

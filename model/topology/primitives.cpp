@@ -4,27 +4,41 @@
 
 namespace das {
 
-namespace {
-
-/// From the middle of the letters to the baseline: half the height of a capital.
-constexpr qreal kBaselineBelowMiddle = 0.36;
-
-} // namespace
-
 void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text,
              const TextPlace &place, const TextStyle &style)
 {
+    constexpr qreal kHalfCapitalHeight = 0.36;
     const QString shown = elidedMiddle(drawable(text), place.width, style.pixelSize, style.bold);
     if (shown.isEmpty())
         return;
-    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kBaselineBelowMiddle);
+    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapitalHeight);
     diagram.texts.append({shown, baseline, place.anchor, style, boxId});
 }
 
-void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name,
-             const QRectF &rect, ColourRole colour)
+void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,
+             qreal size, ColourRole colour)
 {
-    diagram.icons.append({name, rect, colour, boxId});
+    diagram.icons.append(
+        {name, {centre.x() - size / 2, centre.y() - size / 2, size, size}, colour, boxId});
+}
+
+void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, Mark mark)
+{
+    constexpr qreal kClearance = 2;
+    const bool isMarked = mark != Mark::None;
+    const qreal headLength = isMarked ? 10 : 8;
+    const QPointF along = (line.p2() - line.p1()) / line.length();
+    const QPointF across(-along.y(), along.x());
+    const QPointF tip = line.p2() - along * kClearance;
+    const QPointF base = tip - along * headLength;
+    const QPointF halfBase = across * headLength * 0.55;
+    diagram.arrows.append({.id = id,
+                           .start = line.p1() + along * kClearance,
+                           .head = {tip, base + halfBase, base - halfBase},
+                           .colour = isMarked ? markColour(mark) : ColourRole::Link,
+                           .width = isMarked ? 2.6 : 1.6});
+    if (isMarked)
+        addIcon(diagram, {}, markIcon(mark), line.center() + across * 15, 14, markColour(mark));
 }
 
 QString markIcon(Mark mark)
@@ -32,8 +46,10 @@ QString markIcon(Mark mark)
     switch (mark) {
     case Mark::None:
         break;
-    case Mark::Untested:
+    case Mark::Unknown:
         return u"todo"_s;
+    case Mark::Busy:
+        return u"running"_s;
     case Mark::Passed:
         return u"ok"_s;
     case Mark::Warning:
@@ -44,28 +60,22 @@ QString markIcon(Mark mark)
     return {};
 }
 
-void addMark(TopologyDiagram &diagram, const QString &boxId, Mark mark, const QRectF &rect)
+ColourRole markColour(Mark mark)
 {
-    const ColourRole colour = mark == Mark::Passed    ? ColourRole::Passed
-                              : mark == Mark::Warning ? ColourRole::Warning
-                              : mark == Mark::Error   ? ColourRole::Error
-                                                      : ColourRole::Secondary;
-    if (mark != Mark::None)
-        addIcon(diagram, boxId, markIcon(mark), rect, colour);
-}
-
-void colourBox(DiagramBox &box, Mark mark, ColourRole usualEdge)
-{
-    const bool isError = mark == Mark::Error;
-    const bool isTinted = isError || (mark == Mark::Warning && box.kind == BoxKind::Node);
-    if (!isTinted) {
-        box.fill = ColourRole::Canvas;
-        box.edge = usualEdge;
-        return;
+    switch (mark) {
+    case Mark::None:
+    case Mark::Unknown:
+        break;
+    case Mark::Busy:
+        return ColourRole::Busy;
+    case Mark::Passed:
+        return ColourRole::Passed;
+    case Mark::Warning:
+        return ColourRole::Warning;
+    case Mark::Error:
+        return ColourRole::Error;
     }
-    box.fill = isError ? ColourRole::ErrorTint : ColourRole::WarningTint;
-    box.edge = isError ? ColourRole::Error : ColourRole::Warning;
-    box.edgeWidth = 1.4;
+    return ColourRole::Secondary;
 }
 
 } // namespace das

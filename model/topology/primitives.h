@@ -3,31 +3,32 @@
 #include "topology/topologydiagram.h"
 #include "topology/topologystate.h"
 
+#include <QLineF>
+
 namespace das {
 
-/// Where a text stands: its anchor on the line through the middle of its letters, and what it may
-/// take.
+/// The position of a line of text, and the width that it may take.
 struct TextPlace {
-    QPointF middle;
+    QPointF middle; ///< The anchor, at half the height of a capital letter.
     qreal width = 0;
     TextAnchor anchor = TextAnchor::Left;
 };
 
-/// Adds the text, cleaned and elided in the middle; nothing if it is empty.
+/// Adds `text` as one line, elided in the middle if it is too wide. An empty text adds nothing.
 void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text,
              const TextPlace &place, const TextStyle &style);
 
-/// Adds an icon.
-void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name,
-             const QRectF &rect, ColourRole colour = ColourRole::Secondary);
+/// Adds a square icon with sides of length `size`.
+void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,
+             qreal size, ColourRole colour);
 
-/// The name of the icon of a state; empty for Mark::None.
+/// Adds an arrow along `line`. With a `mark`, the arrow gets the colour and the icon of that mark.
+void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line,
+              Mark mark = Mark::None);
+
+/// Returns the name of the icon of `mark`, or an empty string for Mark::None.
 QString markIcon(Mark mark);
-
-/// Adds the icon of a state; nothing for Mark::None.
-void addMark(TopologyDiagram &diagram, const QString &boxId, Mark mark, const QRectF &rect);
-
-/// Fill and edge of a box in that state.
-void colourBox(DiagramBox &box, Mark mark, ColourRole usualEdge);
+/// Returns the colour of `mark`. It is grey unless something was observed.
+ColourRole markColour(Mark mark);
 
 } // namespace das

@@ -7,13 +7,10 @@
 #include <QSet>
 #include <QUrl>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
 
-/// With what is known about it, and its version behind its name.
 TopologyService newService(const QString &boxId, const QString &where, const QString &icon,
                            const QString &name, const TopologyState &state)
 {
@@ -21,43 +18,17 @@ TopologyService newService(const QString &boxId, const QString &where, const QSt
     service.boxId = boxId;
     service.where = where;
     service.icon = icon;
-    service.state = state.element(boxId);
-    service.title = service.state.version.isEmpty() ? name : name + u' ' + service.state.version;
+    const QString version = state.element(boxId).version;
+    service.title = version.isEmpty() ? name : name + u' ' + version;
     return service;
 }
 
-/// "JDBC 3306", or the protocol alone where no port is known.
+/// Returns a text such as "JDBC 3306", or only the protocol if the port is not known.
 QString linkLabel(const QString &protocol, int port)
 {
     return port > 0 ? protocol + u' ' + QString::number(port) : protocol;
 }
 
-/// How far the texts are the same, cut after the last "-" or "." of that part.
-qsizetype commonStart(const QStringList &texts)
-{
-    QString common = texts.value(0);
-    for (const QString &text : texts)
-        while (!text.startsWith(common))
-            common.chop(1);
-    const qsizetype cut = std::max(common.lastIndexOf(u'-'), common.lastIndexOf(u'.')) + 1;
-    return texts.size() > 1 && !texts.contains(common) ? cut : 0;
-}
-
-/// The names without the domain, if all have the same.
-QStringList withoutSharedDomain(QStringList names)
-{
-    const QString domain = names.value(0).section(u'.', 1);
-    const auto isInDomain = [&domain](const QString &name) {
-        return name.section(u'.', 1) == domain;
-    };
-    if (!domain.isEmpty() && domain.back().isLetter() && std::ranges::all_of(names, isInDomain)) {
-        for (QString &name : names)
-            name.chop(domain.size() + 1);
-    }
-    return names;
-}
-
-/// How many databases the cluster has on the database server.
 int databaseCount(const ClusterPlan &plan)
 {
     QSet<QString> databases;
@@ -71,7 +42,7 @@ int databaseCount(const ClusterPlan &plan)
     return static_cast<int>(databases.size());
 }
 
-/// `plan`: as that server sees it.
+/// Describes the server of the only connection of `plan`; see planReducedToConnection().
 TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
                                const TopologyState &state)
 {
@@ -92,11 +63,6 @@ TopologyService hBase(const ClusterPlan &plan, const TopologyState &state)
         newService(kHBaseBox, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
     service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
     service.link = linkLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
-    const QStringList &members = plan.eventStore.zookeeperQuorum;
-    const QStringList names = withoutSharedDomain(members);
-    const qsizetype common = commonStart(names);
-    for (qsizetype i = 0; i < members.size(); ++i)
-        service.chips.append({names[i].sliced(common), state.element(quorumKey(members[i])).mark});
     return service;
 }
 
@@ -110,7 +76,7 @@ TopologyService hdfs(const ClusterPlan &plan, const TopologyState &state)
     return service;
 }
 
-/// With the port of the protocol where the URL names none.
+/// Returns the protocol and port of `url`. The port defaults to that of the protocol.
 QString subversionLink(const QUrl &url)
 {
     static const QMap<QString, int> ports{{u"http"_s, 80}, {u"https"_s, 443}, {u"svn"_s, 3690}};
@@ -127,7 +93,8 @@ TopologyService subversion(const ClusterPlan &plan, const TopologyState &state)
     TopologyService service =
         newService(kSubversionBox, u"deploymentSync"_s, u"branch"_s, u"Subversion"_s, state);
     service.host = url.host();
-    service.detail = url.path().section(u'/', -1, -1, QString::SectionSkipEmpty);
+    if (!plan.deploymentSync.autoCommitNode.isEmpty())
+        service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNode);
     service.link = subversionLink(url);
     return service;
 }

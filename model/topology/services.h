@@ -3,34 +3,22 @@
 #include "profile/productprofile.h"
 #include "topology/topologystate.h"
 
-#include <QRectF>
-
 namespace das {
 
-/// A member of the ZooKeeper quorum as a chip of the HBase box.
-struct ServiceChip {
-    QString label; ///< without what all members have in common
-    Mark mark = Mark::Untested;
-};
-
-/// A service outside the cluster, as the drawing and the table show it.
+/// A server outside the cluster that the nodes use, as the drawing and the report show it.
 struct TopologyService {
     QString boxId;
-    QString where; ///< key of the plan file
+    QString where; ///< The plan key of the service.
     QString icon;
-    QString title;  ///< name and, where known, version
-    QString host;   ///< "192.0.2.53"
-    QString detail; ///< "11 databases"; not used beside chips
-    QString link;   ///< protocol and port: "JDBC 3306"
-    QList<ServiceChip> chips;
-    ElementState state;
-    QRectF rect; ///< where the layout puts it
+    QString title; ///< The name, and the version if a connection test has reported it.
+    QString host;
+    QString detail; ///< A short fact, such as "11 databases". It may be empty.
+    QString link;   ///< The protocol and the port, such as "JDBC 3306".
 };
 
-/// The services of the plan in the order databases, HBase, HDFS, Subversion. Every node uses all of
-/// them: each listed store is initialised at its start (facts: event store, stores), the pools of
-/// the databases are in its configuration, and each checks out the deployment synchronizer's
-/// repository.
+/// Returns the services of `plan` in the order databases, HBase, HDFS, Subversion. Every node uses
+/// all of them, because it initialises each configured store when it starts (facts: event store,
+/// stores), opens each datasource, and checks out the synchronizer's repository.
 QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductProfile *profile,
                                         const TopologyState &state);
 

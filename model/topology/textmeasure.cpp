@@ -98,19 +98,6 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
     return head + u'…' + tail;
 }
 
-QStringList brokenLines(const QStringList &words, qreal width, qreal pixelSize, bool bold)
-{
-    QStringList lines;
-    for (const QString &word : words) {
-        const QString longer = lines.isEmpty() ? word : lines.last() + u' ' + word;
-        if (lines.isEmpty() || textWidth(longer, pixelSize, bold) > width)
-            lines.append(elidedMiddle(word, width, pixelSize, bold));
-        else
-            lines.last() = longer;
-    }
-    return lines;
-}
-
 QString drawable(const QString &text)
 {
     QString clean = QString::fromUtf8(text.simplified().toUtf8()); // half a pair becomes U+FFFD

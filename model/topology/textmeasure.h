@@ -1,24 +1,19 @@
 #pragma once
 
 #include <QString>
-#include <QStringList>
 
 namespace das {
 
-/// The width of a text by rule, not by font, so that file and screen agree: 0.62 em a character,
-/// 0.66 in bold, which DejaVu, the widest usual font, needs; 1 em for the scripts of
-/// East Asia and for pictographs. A character is what a reader takes for one.
+/// Estimates the width of `text` without a font, so that a file and the screen get the same layout.
+/// A character takes 0.62 em, or 0.66 em in bold, which suits DejaVu Sans, the widest common font.
+/// East Asian characters and pictographs take 1 em.
 qreal textWidth(const QString &text, qreal pixelSize, bool bold = false);
 
-/// The text, or its beginning and end with an ellipsis between them, so that it fits in `width`.
+/// Returns `text`, with its middle replaced by an ellipsis if it is wider than `width`.
 QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bold = false);
 
-/// `words` in lines that fit in `width`, each line joined by blanks; a word that is too long is
-/// elided.
-QStringList brokenLines(const QStringList &words, qreal width, qreal pixelSize, bool bold = false);
-
-/// The text on one line and without characters that no file or painter can draw: control
-/// characters, half a surrogate pair, and marks that turn the direction of what follows.
+/// Returns `text` as one line, with a replacement for each character that cannot be drawn: control
+/// characters, unpaired surrogates, and marks that change the direction of the following text.
 QString drawable(const QString &text);
 
 } // namespace das

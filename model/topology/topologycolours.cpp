@@ -15,6 +15,7 @@ struct Shade {
 };
 
 // Severity and role colours, each for light and dark desktops.
+constexpr Shade kBusy{0x1f5fa8, 0x7fb5f5};
 constexpr Shade kPassed{0x1a6b3c, 0x6fcf97};
 constexpr Shade kWarning{0x8a5300, 0xf2b84b};
 constexpr Shade kError{0xb3261e, 0xff9a91};
@@ -23,8 +24,7 @@ constexpr Shade kAnalyzer{0x7a4fb0, 0xb594e6};
 constexpr Shade kIndexer{0x0f7b83, 0x4fc1c9};
 constexpr Shade kDashboard{0xa8487e, 0xe38bbb};
 
-} // namespace
-
+/// Interpolates from `a` at `t` = 0 to `b` at `t` = 1.
 Rgb mixed(Rgb a, Rgb b, qreal t)
 {
     Rgb result = 0;
@@ -43,14 +43,14 @@ bool isDark(const DiagramPalette &palette)
     return (least + most) / 2 < 128;
 }
 
+} // namespace
+
 Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
 {
     const bool dark = isDark(palette);
-    const auto laneSurface = [&] { return mixed(palette.base, palette.window, 0.6); };
-    const auto tint = [dark](Rgb surface, Shade shade) {
-        return mixed(surface, shade.in(dark), dark ? 0.14 : 0.09);
+    const auto tint = [&](Shade shade) {
+        return mixed(palette.base, shade.in(dark), dark ? 0.15 : 0.10);
     };
-    const auto tileEdge = [&](Shade shade) { return mixed(palette.base, shade.in(dark), 0.6); };
     switch (role) {
     case ColourRole::None:
     case ColourRole::Canvas:
@@ -61,10 +61,10 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
         return mixed(palette.text, palette.base, 0.27);
     case ColourRole::Edge:
         return mixed(palette.base, palette.text, 0.24);
-    case ColourRole::Frame:
-        return mixed(palette.base, palette.window, dark ? 0.55 : 0.45);
     case ColourRole::Link:
         return mixed(palette.window, palette.text, dark ? 0.45 : 0.50);
+    case ColourRole::Busy:
+        return kBusy.in(dark);
     case ColourRole::Passed:
         return kPassed.in(dark);
     case ColourRole::Warning:
@@ -72,37 +72,27 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::Error:
         return kError.in(dark);
     case ColourRole::WarningTint:
-        return tint(palette.base, kWarning);
+        return mixed(palette.base, kWarning.dark, dark ? 0.15 : 0.18); // Amber, not brown.
     case ColourRole::ErrorTint:
-        return tint(palette.base, kError);
-    case ColourRole::ReceiverStripe:
+        return tint(kError);
+    case ColourRole::Receiver:
         return kReceiver.in(dark);
-    case ColourRole::AnalyzerStripe:
+    case ColourRole::Analyzer:
         return kAnalyzer.in(dark);
-    case ColourRole::IndexerStripe:
+    case ColourRole::Indexer:
         return kIndexer.in(dark);
-    case ColourRole::DashboardStripe:
+    case ColourRole::Dashboard:
         return kDashboard.in(dark);
-    case ColourRole::ReceiverTile:
-        return tileEdge(kReceiver);
-    case ColourRole::AnalyzerTile:
-        return tileEdge(kAnalyzer);
-    case ColourRole::IndexerTile:
-        return tileEdge(kIndexer);
-    case ColourRole::DashboardTile:
-        return tileEdge(kDashboard);
-    case ColourRole::MixedTile:
-        return mixed(palette.base, palette.text, 0.40);
-    case ColourRole::ReceiverLane:
-        return tint(laneSurface(), kReceiver);
-    case ColourRole::AnalyzerLane:
-        return tint(laneSurface(), kAnalyzer);
-    case ColourRole::IndexerLane:
-        return tint(laneSurface(), kIndexer);
-    case ColourRole::DashboardLane:
-        return tint(laneSurface(), kDashboard);
-    case ColourRole::MixedLane:
-        return mixed(laneSurface(), palette.text, 0.07);
+    case ColourRole::ReceiverGroup:
+        return tint(kReceiver);
+    case ColourRole::AnalyzerGroup:
+        return tint(kAnalyzer);
+    case ColourRole::IndexerGroup:
+        return tint(kIndexer);
+    case ColourRole::DashboardGroup:
+        return tint(kDashboard);
+    case ColourRole::NeutralGroup:
+        return mixed(palette.base, palette.text, dark ? 0.07 : 0.05);
     }
     return palette.text;
 }

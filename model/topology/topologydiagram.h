@@ -1,80 +1,91 @@
 #pragma once
 
+/// \file
+/// The drawing of a cluster as plain shapes. layoutTopology() computes them, and both the SVG
+/// writer and the window paint exactly these shapes. One unit is one pixel at a font size of 13
+/// pixels.
+
 #include "topology/topologycolours.h"
 
 #include <QList>
 #include <QPointF>
 #include <QRectF>
-#include <QString>
+#include <QStringList>
+
+#include <array>
 
 namespace das {
 
-enum class BoxKind : quint8 { Frame, Lane, Node, Service };
+enum class BoxKind : quint8 {
+    Group,  ///< The background of cards that belong together.
+    Client, ///< The publishers or the dashboard users.
+    Card,   ///< A node or a service. Only cards can be selected.
+    Badge,  ///< A label on the edge of a card, such as "Active".
+};
 
-/// A rounded rectangle. Those of the kinds Node and Service can be selected.
+/// A rounded rectangle.
 struct DiagramBox {
-    QString id; ///< "frame", "lane:receiver", "node:receiver1", "service:hbase"; unique, stable
-    BoxKind kind = BoxKind::Node;
-    QString where = {}; ///< key of the plan file that it shows, if any: "nodes/0", "eventStore"
-    QRectF rect;
+    /// A unique ID that stays the same when the state changes, such as "node:receiver1".
+    QString id;
+    BoxKind kind = BoxKind::Card;
+    QRectF rect = {};
     qreal radius = 0;
     ColourRole fill = ColourRole::Canvas;
     ColourRole edge = ColourRole::None;
     qreal edgeWidth = 1;
-    QList<ColourRole> stripe = {}; ///< bands along the left edge, kStripeWidth wide, from the top
-    QString toolTip = {};          ///< the texts of the box in full
-};
+    /// The plan key of the node or service on a card, such as "nodes/0" or "eventStore".
+    QString where = {};
+    /// The name and the state of a card, such as "receiver1, Running, Active".
+    QString label = {};
+    /// The other texts of a card in full: address, roles and the worst issue.
+    QStringList details = {};
 
-inline constexpr qreal kStripeWidth = 5;
+    QString toolTip() const { return (QStringList{label} + details).join(u'\n').trimmed(); }
+};
 
 enum class TextAnchor : quint8 { Left, Middle, Right };
 
 struct TextStyle {
     qreal pixelSize = 12;
-    bool bold = false; ///< DemiBold
+    bool bold = false;
     ColourRole colour = ColourRole::Text;
 };
 
-/// One line of text, already shortened to what fits.
+/// One line of text, already elided to the available width.
 struct DiagramText {
     QString text;
-    QPointF baseline; ///< of the anchor
+    QPointF baseline; ///< The position of the anchor on the baseline.
     TextAnchor anchor = TextAnchor::Left;
     TextStyle style;
-    QString boxId = {}; ///< the box in which it stands; empty: none
-    QRectF patch = {};  ///< surface of the canvas painted below the text; may be null
+    QString boxId = {}; ///< The box that contains the text, if any.
 };
 
-/// An icon of resources/icons.
 struct DiagramIcon {
-    QString name;
+    QString name; ///< The name of a file in resources/icons, without the suffix.
     QRectF rect;
     ColourRole colour = ColourRole::Secondary;
     QString boxId;
 };
 
-/// A run of straight lines, with dots where it leaves the cluster.
-struct DiagramLine {
-    QString id; ///< "link:hbase"; empty in the legend
-    QList<QPointF> points;
-    QList<QPointF> dots;
+/// A straight arrow. Its shaft ends at the base of its triangular head.
+struct DiagramArrow {
+    QString id;
+    QPointF start;
+    std::array<QPointF, 3> head; ///< The tip, followed by the two ends of the base.
     ColourRole colour = ColourRole::Link;
     qreal width = 1.6;
-    bool dashed = false;
+
+    QPointF shaftEnd() const { return (head[1] + head[2]) / 2; }
 };
 
-inline constexpr qreal kDotRadius = 3.2;
-
-/// The drawing of a cluster: lists of primitives in units of 1 px at a 13 px font, to be painted in
-/// the order boxes, lines, texts, icons. Both the SVG file and the scene draw these and nothing
-/// else.
+/// The shapes are painted in the order boxes, arrows, texts, icons.
 struct TopologyDiagram {
     QList<DiagramBox> boxes;
-    QList<DiagramLine> lines;
+    QList<DiagramArrow> arrows;
     QList<DiagramText> texts;
     QList<DiagramIcon> icons;
-    QRectF bounds;       ///< of all primitives, legend included
-    QString description; ///< the content in sentences, for those who cannot see it
+    QRectF bounds;
+    QString description; ///< The content as text, for readers who cannot see the drawing.
 };
 
 } // namespace das

@@ -1,9 +1,8 @@
 #include "topology/topologylayout.h"
 
 #include "support/text.h"
-#include "topology/lanelayout.h"
+#include "topology/groupgrid.h"
 #include "topology/primitives.h"
-#include "topology/servicelayout.h"
 #include "topology/textmeasure.h"
 
 #include <algorithm>
@@ -13,177 +12,195 @@ namespace das {
 
 namespace {
 
-constexpr qreal kFramePadding = 14;
-constexpr qreal kFrameHead = 30;
-constexpr qreal kLaneGap = 10;
-constexpr qreal kEmptyLane = 82;
-constexpr qreal kLegendMiddle = 22; ///< below the frame
-constexpr qreal kLegendHeight = 32;
-constexpr qreal kWantedRatio = 1.72; ///< width to height of the page that the drawing fills
-constexpr qreal kOrphanCost = 0.06;
-constexpr TextStyle kFrameTitle{12, true, ColourRole::Secondary};
-constexpr TextStyle kFrameText{12, false, ColourRole::Secondary};
-constexpr TextStyle kLegendText{11, false, ColourRole::Secondary};
+constexpr qreal kColumnGap = 42;
+constexpr qreal kRowGap = 30;
+constexpr qreal kBandGap = 14;
+constexpr qreal kBandTitleWidth = 176;
+constexpr qreal kClientHeight = 32;
+constexpr qreal kClientArrowLength = 38;
+/// The distance of two opposite arrows from the line between them.
+constexpr qreal kArrowOffset = 9;
+/// The ratio of width to height of the room that the window has for the drawing.
+constexpr qreal kPreferredRatio = 1.75;
 
-struct Content {
-    const ClusterPlan &plan;
-    QList<TopologyLane> lanes;
-    QList<TopologyService> services;
+/// The five groups that events pass through. The event store is centred on the line y = 0.
+struct Arrangement {
+    Arrangement(const ClusterGroups &groups, qsizetype sideColumns, qsizetype centreColumns)
+        : receivers(groups.receivers, sideColumns),
+          analyzers(groups.analyzers, centreColumns),
+          store(groups.eventStore, 2),
+          indexers(groups.indexers, centreColumns),
+          dashboards(groups.dashboards, (sideColumns + 1) / 2)
+    {
+        const auto centred = [](qreal x, qreal width, const GroupGrid &grid) {
+            return QRectF(x, -grid.size().height() / 2, width, grid.size().height());
+        };
+        const qreal centreWidth =
+            std::max({analyzers.size().width(), store.size().width(), indexers.size().width()});
+        receiversRect = centred(0, receivers.size().width(), receivers);
+        storeRect = centred(receiversRect.right() + kColumnGap, centreWidth, store);
+        dashboardsRect =
+            centred(storeRect.right() + kColumnGap, dashboards.size().width(), dashboards);
+        analyzersRect = centred(storeRect.left(), analyzers.isEmpty() ? 0 : centreWidth, analyzers);
+        analyzersRect.moveBottom(storeRect.top() - kRowGap);
+        indexersRect = centred(storeRect.left(), indexers.isEmpty() ? 0 : centreWidth, indexers);
+        indexersRect.moveTop(storeRect.bottom() + kRowGap);
+    }
 
-    qreal frameWidth(qsizetype columns) const
+    /// Returns a measure of how far the drawing has to shrink to fit in the window.
+    qreal extent() const
     {
-        return laneWidth(densityFor(plan.nodes.size()), columns) + 2 * kFramePadding;
+        constexpr qreal kClientRoom = kClientHeight + kClientArrowLength;
+        constexpr qreal kBandRoom = 100;
+        const QRectF bounds = receiversRect.adjusted(0, -kClientRoom, 0, 0) | analyzersRect |
+                              storeRect | indexersRect |
+                              dashboardsRect.adjusted(0, 0, 0, kClientRoom);
+        return std::max(bounds.width(), (bounds.height() + kBandRoom) * kPreferredRatio);
     }
-    qreal width(qsizetype columns) const
-    {
-        return frameWidth(columns) + kServiceDistance + kServiceSize.width();
-    }
-    qreal lanesHeight(qsizetype columns) const
-    {
-        qreal height = kFrameHead + kFramePadding;
-        for (const TopologyLane &lane : lanes)
-            height += laneHeight(lane, columns) + kLaneGap;
-        return lanes.isEmpty() ? height + kEmptyLane : height - kLaneGap;
-    }
-    qreal frameHeight(qsizetype columns) const
-    {
-        return std::max(lanesHeight(columns), leastServicesHeight(services.size()));
-    }
+
+    GroupGrid receivers;
+    GroupGrid analyzers;
+    GroupGrid store;
+    GroupGrid indexers;
+    GroupGrid dashboards;
+    QRectF receiversRect;
+    QRectF analyzersRect;
+    QRectF storeRect;
+    QRectF indexersRect;
+    QRectF dashboardsRect;
 };
 
-/// One number of columns for all lanes: what fits the page best without leaving single cards in a
-/// last row.
-qsizetype columnsFor(const Content &content)
+/// Chooses the numbers of columns with which the drawing appears largest.
+Arrangement bestArrangement(const ClusterGroups &groups, qsizetype nodeCount)
 {
-    qsizetype most = 1;
-    for (const TopologyLane &lane : content.lanes)
-        most = std::max(most, lane.cards.size());
-    // Two nodes of a kind stand side by side: one column would be all lanes and no width.
-    qsizetype best = std::min<qsizetype>(2, most);
-    qreal least = std::numeric_limits<qreal>::max();
-    for (qsizetype columns = best; columns <= most; ++columns) {
-        const qreal height = content.frameHeight(columns) + kLegendHeight;
-        const auto orphans =
-            std::ranges::count_if(content.lanes, [columns](const TopologyLane &lane) {
-                return hasOrphan(lane, columns);
-            });
-        const qreal cost = std::abs(std::log(content.width(columns) / height / kWantedRatio)) +
-                           kOrphanCost * static_cast<qreal>(orphans);
-        if (cost < least) {
-            least = cost;
-            best = columns;
+    const auto mostColumns = static_cast<qsizetype>(std::sqrt(nodeCount)) + 2;
+    Arrangement best(groups, 1, 2);
+    for (qsizetype side = 1; side <= mostColumns; ++side) {
+        for (qsizetype centre = 2; centre <= mostColumns; ++centre) {
+            if (const Arrangement other(groups, side, centre); other.extent() < best.extent())
+                best = other;
         }
     }
     return best;
 }
 
-QString hazelcastText(const ClusterPlan &plan)
+void addClient(TopologyDiagram &diagram, const QString &id, const QString &icon,
+               const QString &text, QPointF centre)
 {
-    const auto [least, most] = std::ranges::minmax(plan.nodes, {}, &NodePlan::port);
-    if (least.port == most.port)
-        return Text::tr("Cluster port %1").arg(least.port);
-    return Text::tr("Cluster ports %1 to %2").arg(least.port).arg(most.port);
+    constexpr TextStyle kStyle{12, true};
+    constexpr qreal kIconRoom = 34;
+    const qreal room = textWidth(text, kStyle.pixelSize, kStyle.bold);
+    QRectF rect(0, 0, kIconRoom + room + 8, kClientHeight);
+    rect.moveCenter(centre);
+    diagram.boxes.append(
+        {id, BoxKind::Client, rect, kClientHeight / 2, ColourRole::Canvas, ColourRole::Edge});
+    addIcon(diagram, id, icon, {rect.left() + 20, centre.y()}, 16, ColourRole::Secondary);
+    addText(diagram, id, text, {{rect.left() + kIconRoom, centre.y()}, room + 1}, kStyle);
 }
 
-QString countText(const ClusterPlan &plan)
+/// Writes a protocol and a port to the right of the vertical arrow `line`, unless `port` is 0.
+void addPortLabel(TopologyDiagram &diagram, const QLineF &line, const QString &protocol, int port)
 {
-    if (plan.nodes.isEmpty())
-        return Text::tr("No nodes");
-    const qsizetype count = plan.nodes.size();
-    const QString nodes =
-        count == 1 ? Text::tr("1 node") : Text::tr("%1 nodes").arg(QString::number(count));
-    return nodes + ", "_L1 + hazelcastText(plan);
+    if (port > 0)
+        addText(diagram, {}, protocol + u' ' + QString::number(port),
+                {line.center() + QPointF(10, -2), 80}, {11, false, ColourRole::Secondary});
 }
 
-void addFrame(TopologyDiagram &diagram, const Content &content, const QRectF &rect)
+void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect, Mark mark)
 {
-    const ClusterPlan &plan = content.plan;
-    const DiagramBox box{.id = u"frame"_s,
-                         .kind = BoxKind::Frame,
-                         .where = u"cluster"_s,
-                         .rect = rect,
-                         .radius = 6,
-                         .fill = ColourRole::Frame,
-                         .edge = ColourRole::Edge};
-    diagram.boxes.append(box);
-
-    const qreal y = rect.top() + kFrameHead / 2 + 1;
-    const qreal width = rect.width() - 2 * kFramePadding;
-    QString right = countText(plan);
-    if (!content.lanes.isEmpty() && content.lanes.first().cards.first().hasPortsOfAll)
-        right += u", HTTPS %1"_s.arg(content.lanes.first().cards.first().port("https"_L1));
-    const QString left = Text::tr("Cluster %1").arg(plan.cluster.domain).trimmed();
-    const qreal rightWidth = textWidth(right, kFrameText.pixelSize);
-    addText(diagram, box.id, left,
-            {{rect.left() + kFramePadding, y}, width - rightWidth - kFramePadding}, kFrameTitle);
-    addText(diagram, box.id, right, {{rect.right() - kFramePadding, y}, width, TextAnchor::Right},
-            kFrameText);
+    const qreal x = rect.center().x();
+    const QLineF line(x, rect.top() - kClientArrowLength, x, rect.top());
+    addClient(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
+              line.p1() - QPointF(0, kClientHeight / 2));
+    addArrow(diagram, kPublishFlow, line, mark);
+    addPortLabel(diagram, line, u"Thrift"_s, group.thriftPort);
 }
 
-/// The lanes one below the other; height to spare is shared out.
-void addLanes(TopologyDiagram &diagram, Content &content, const QRectF &frame, qsizetype columns)
+void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect)
 {
-    const qreal spare = frame.height() - content.lanesHeight(columns);
-    const qreal more = spare / std::max<qreal>(1, static_cast<qreal>(content.lanes.size()));
-    QRectF rect(frame.left() + kFramePadding, frame.top() + kFrameHead,
-                frame.width() - 2 * kFramePadding, 0);
-    for (TopologyLane &lane : content.lanes) {
-        rect.setHeight(laneHeight(lane, columns) + more);
-        lane.rect = rect;
-        addLane(diagram, lane, columns);
-        rect.moveTop(rect.bottom() + kLaneGap);
+    const qreal x = rect.center().x();
+    const QLineF line(x, rect.bottom(), x, rect.bottom() + kClientArrowLength);
+    addClient(diagram, u"client:users"_s, u"user"_s, Text::tr("Dashboard users"),
+              line.p2() + QPointF(0, kClientHeight / 2));
+    addArrow(diagram, u"flow:view"_s, line);
+    addPortLabel(diagram, line, u"HTTPS"_s, group.httpsPort);
+}
+
+/// Adds the arrows between the receivers and the event store. Receivers with further roles also
+/// read from the store.
+void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
+                       const Arrangement &places, const TopologyState &state)
+{
+    const qreal left = places.receiversRect.right();
+    const qreal right = places.storeRect.left();
+    const bool readsEvents = groups.receivers.roles != Role::Receiver;
+    const qreal y = readsEvents ? kArrowOffset : 0;
+    addArrow(diagram, kStoreFlow, {left, y, right, y}, state.element(kStoreFlow).mark);
+    if (readsEvents)
+        addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
+                 places.indexers.isEmpty() ? state.element(kIndexFlow).mark : Mark::None);
+}
+
+void addFlows(TopologyDiagram &diagram, const ClusterGroups &groups, const Arrangement &places,
+              const TopologyState &state)
+{
+    const QRectF &store = places.storeRect;
+    const qreal x = store.center().x();
+    if (!places.receivers.isEmpty()) {
+        addPublishers(diagram, groups.receivers, places.receiversRect,
+                      state.element(kPublishFlow).mark);
+        addReceiverArrows(diagram, groups, places, state);
+    }
+    if (!places.analyzers.isEmpty()) {
+        const qreal y = places.analyzersRect.bottom();
+        addArrow(diagram, u"flow:analyze"_s, {x - kArrowOffset, store.top(), x - kArrowOffset, y});
+        addArrow(diagram, u"flow:results"_s, {x + kArrowOffset, y, x + kArrowOffset, store.top()});
+    }
+    if (!places.indexers.isEmpty())
+        addArrow(diagram, kIndexFlow, {x, store.bottom(), x, places.indexersRect.top()},
+                 state.element(kIndexFlow).mark);
+    if (!places.dashboards.isEmpty()) {
+        addArrow(diagram, u"flow:query"_s, {store.right(), 0, places.dashboardsRect.left(), 0});
+        addDashboardUsers(diagram, groups.dashboards, places.dashboardsRect);
+    } else if (groups.receivers.roles.testFlag(Role::Dashboard)) {
+        addDashboardUsers(diagram, groups.receivers, places.receiversRect);
     }
 }
 
-/// One line that explains the signs that occur; part of every export. Returns its right end.
-qreal addLegend(TopologyDiagram &diagram, qreal y)
+QRectF boundsOfShapes(const TopologyDiagram &diagram)
 {
-    constexpr qreal kIcon = 13;
-    constexpr qreal kTextX = 18;
-    constexpr qreal kDash = 24;
-    constexpr qreal kBetween = 22;
-    constexpr qreal kUsual = 0.88; ///< of the measured width: the gaps look more even
-    qreal x = 0;
-    const auto addWords = [&](const QString &text) {
-        const qreal width = textWidth(text, kLegendText.pixelSize);
-        addText(diagram, {}, text, {{x, y}, width}, kLegendText);
-        x += width * kUsual + kBetween;
-    };
-    const auto addSign = [&](const QString &icon, const QString &text) {
-        const auto used = std::ranges::find(diagram.icons, icon, &DiagramIcon::name);
-        if (used == diagram.icons.end())
-            return;
-        addIcon(diagram, {}, icon, {x, y - kIcon / 2, kIcon, kIcon}, used->colour);
-        x += kTextX;
-        addWords(text);
-    };
-    addSign(markIcon(Mark::Passed), Text::tr("connection passed"));
-    addSign(markIcon(Mark::Warning), Text::tr("warning"));
-    addSign(markIcon(Mark::Error), Text::tr("error"));
-    addSign(markIcon(Mark::Untested), Text::tr("not tested"));
-    addSign(u"commit"_s, Text::tr("commits to Subversion"));
-    if (std::ranges::none_of(diagram.lines, &DiagramLine::dashed))
-        return x - kBetween;
-    diagram.lines.append({{}, {{x, y}, {x + kDash, y}}, {}, ColourRole::Error, 1.6, true});
-    x += kDash + kTextX - kIcon;
-    addWords(Text::tr("cannot be reached"));
-    return x - kBetween;
+    QRectF bounds;
+    for (const DiagramBox &box : diagram.boxes)
+        bounds |= box.rect;
+    for (const DiagramText &text : diagram.texts) {
+        if (text.boxId.isEmpty())
+            bounds |= QRectF(text.baseline, QSizeF(textWidth(text.text, text.style.pixelSize), 1));
+    }
+    return bounds;
 }
 
-QString describe(const Content &content)
+/// Adds `group` below everything else, as wide as the drawing.
+void addBand(TopologyDiagram &diagram, const CardGroup &group, qreal cardsLeft)
+{
+    const QRectF above = boundsOfShapes(diagram);
+    const GroupGrid grid = GroupGrid::band(group, cardsLeft - above.left(), above.width());
+    grid.draw(diagram, {above.bottomLeft() + QPointF(0, kBandGap),
+                        grid.size().expandedTo({above.width(), 0})});
+}
+
+QString describeGroups(const ClusterGroups &groups)
 {
     QStringList sentences;
-    for (const TopologyLane &lane : content.lanes) {
-        QStringList names;
-        for (const NodeCard &card : lane.cards)
-            names.append(card.node.id + u' ' + clusterAddress(card.node));
-        sentences.append(lane.titleLines.join(u' ') + ": "_L1 + names.join(", "_L1) + u'.');
+    for (const CardGroup *group :
+         {&groups.receivers, &groups.eventStore, &groups.analyzers, &groups.indexers,
+          &groups.dashboards, &groups.nodesWithoutRole, &groups.sharedServices}) {
+        QStringList labels;
+        for (const Card &card : group->cards)
+            labels.append(cardLabel(card));
+        if (!labels.isEmpty())
+            sentences.append(u"%1: %2."_s.arg(group->title, labels.join("; "_L1)));
     }
-    QStringList services;
-    for (const TopologyService &service : content.services)
-        services.append(service.title + u' ' + service.host + " ("_L1 + service.link + u')');
-    sentences.append(Text::tr("Services: %1.").arg(services.join(", "_L1)));
-    return drawable(sentences.join(u' '));
+    return sentences.join(u' ');
 }
 
 } // namespace
@@ -191,21 +208,24 @@ QString describe(const Content &content)
 TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *profile,
                                const TopologyState &state)
 {
-    Content content{plan, topologyLanes(plan, profile, state),
-                    topologyServices(plan, profile, state)};
-    for (TopologyLane &lane : content.lanes)
-        lane.titleLines = brokenTitle(lane);
-
+    const ClusterGroups groups = clusterGroups(plan, profile, state);
+    const Arrangement places = bestArrangement(groups, plan.nodes.size());
     TopologyDiagram diagram;
-    const qsizetype columns = columnsFor(content);
-    const QRectF frame(0, 0, content.frameWidth(columns), content.frameHeight(columns));
-    addFrame(diagram, content, frame);
-    addLanes(diagram, content, frame, columns);
-    addServices(diagram, content.services, frame.right() + kServiceDistance, frame.height());
-    const qreal legendRight = addLegend(diagram, frame.bottom() + kLegendMiddle);
-    diagram.bounds =
-        QRectF(0, 0, std::max(content.width(columns), legendRight), frame.height() + kLegendHeight);
-    diagram.description = describe(content);
+    places.receivers.draw(diagram, places.receiversRect);
+    places.store.draw(diagram, places.storeRect);
+    places.analyzers.draw(diagram, places.analyzersRect);
+    places.indexers.draw(diagram, places.indexersRect);
+    places.dashboards.draw(diagram, places.dashboardsRect);
+    addFlows(diagram, groups, places, state);
+
+    // The cards of a band line up with those of the event store if that is the middle column.
+    const QRectF bounds = boundsOfShapes(diagram);
+    const qreal cardsLeft = std::max(bounds.left() + kBandTitleWidth,
+                                     places.dashboards.isEmpty() ? 0 : places.storeRect.left());
+    addBand(diagram, groups.nodesWithoutRole, cardsLeft);
+    addBand(diagram, groups.sharedServices, cardsLeft);
+    diagram.bounds = boundsOfShapes(diagram);
+    diagram.description = describeGroups(groups);
     return diagram;
 }
 

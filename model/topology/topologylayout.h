@@ -1,5 +1,16 @@
 #pragma once
 
+/// \file
+/// Lays out the drawing of a cluster along the flow of its events. The window, `das-setup diagram`
+/// and the report all use this layout.
+///
+///     Publishers      Analyzers
+///         v              ^ v
+///     Receivers  ->  Event store  ->  Dashboard
+///                         v               v
+///                     Indexers     Dashboard users
+///     Used by all nodes: databases, Subversion
+
 #include "topology/topologydiagram.h"
 #include "topology/topologystate.h"
 
@@ -7,9 +18,8 @@ namespace das {
 
 struct ProductProfile;
 
-/// Lays the cluster out: a lane for each set of roles in a frame, the services
-/// beside it, a legend below. Depends on nothing but its arguments: no font, no screen. `profile`
-/// is nullptr where the plan's product is not supported; ports are then left out.
+/// Returns the drawing of `plan` in `state`. The result depends on no font and no screen. `profile`
+/// is nullptr if the product is not supported; the ports are then left out.
 TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *profile,
                                const TopologyState &state);
 

@@ -9,7 +9,6 @@ namespace das {
 
 namespace {
 
-/// The box at which an issue shows; empty if it concerns the whole cluster.
 QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &nodeIds)
 {
     const QStringList keys = where.split(u'/');
@@ -28,7 +27,7 @@ QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &
     if (keys.first() != "eventStore"_L1)
         return {};
     if (plan.eventStore.kind == EventStoreKind::Database)
-        return kDatabaseBox;
+        return eventStoreBox(plan);
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsBox : kHBaseBox;
 }
 
@@ -47,6 +46,13 @@ QString databaseBox(const ClusterPlan &plan, const QString &connection)
     const auto found = std::ranges::find(all, connection, &DatabaseConnection::name);
     const bool isFurther = found != all.begin() && found != all.end();
     return isFurther ? u"service:database-"_s + connection : QString(kDatabaseBox);
+}
+
+QString eventStoreBox(const ClusterPlan &plan)
+{
+    if (plan.eventStore.kind == EventStoreKind::HBase)
+        return kHBaseBox;
+    return databaseBox(plan, withConnectionsForUrls(plan).databases.eventStore.connection);
 }
 
 QString boxOfKey(const QString &where, const ClusterPlan &plan)
@@ -80,11 +86,11 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     TopologyState state;
     const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections)
-        state.elements[databaseBox(plan, connection.name)].mark = Mark::Untested;
+        state.elements[databaseBox(plan, connection.name)].mark = Mark::Unknown;
     for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})
-        state.elements[service].mark = Mark::Untested;
+        state.elements[service].mark = Mark::Unknown;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
-        state.elements[quorumKey(host)].mark = Mark::Untested;
+        state.elements[quorumKey(host)].mark = Mark::Unknown;
 
     state.errors = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
     state.warnings = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// The state that the drawing shows on top of the plan. It comes from the plan's issues, from
+/// connection tests, from a deployment in progress, or from the diagnosis of the running cluster.
+
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
 
@@ -7,23 +11,33 @@
 
 namespace das {
 
-/// What a badge of the drawing says.
-enum class Mark : quint8 { None, Untested, Passed, Warning, Error };
+/// The icon and colour of a card or an arrow. If several marks apply, the greatest is shown.
+enum class Mark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
 
-/// What is known about a node, a service or a member of the ZooKeeper quorum.
-struct ElementState {
-    Mark mark = Mark::None;
-    bool reachable = true; ///< false: a probe got no answer
-    QString issue;         ///< the worst issue or what the probe says, one sentence
-    QString version;       ///< what a service says it is: "5.7.44"
-    QString product = {};  ///< the same: "MariaDB"
+/// A short label on the edge of a card, such as "Active".
+struct Badge {
+    QString text;
+    bool isEmphasised = false;
 };
 
-/// What is known about the cluster beside its plan: what the rules found, what the probes saw.
+/// The state of a node, a service, a ZooKeeper server or an arrow.
+struct ElementState {
+    Mark mark = Mark::None;
+    /// The state in a few words, such as "Running". If it is empty, the card describes the mark as
+    /// the result of a test.
+    QString status = {};
+    QString issue = {}; ///< The message of the worst issue.
+    QList<Badge> badges = {};
+    bool reachable = true; ///< False if a connection test got no response.
+    QString product = {};  ///< The name that a service has reported, such as "MariaDB".
+    QString version = {};  ///< The version that a service has reported, such as "10.11.19".
+};
+
 struct TopologyState {
-    /// Keys: the id of a node's or service's box, or "quorum:HOST" (see quorumKey()).
+    /// The states by the ID of a card, by the ID of an arrow, or by quorumKey().
     QMap<QString, ElementState> elements;
-    int errors = 0; ///< issues of the whole plan
+    // The numbers of issues in the whole plan.
+    int errors = 0;
     int warnings = 0;
     int hints = 0;
 
@@ -34,20 +48,29 @@ inline constexpr QLatin1StringView kDatabaseBox{"service:mysql"};
 inline constexpr QLatin1StringView kHBaseBox{"service:hbase"};
 inline constexpr QLatin1StringView kHdfsBox{"service:hdfs"};
 inline constexpr QLatin1StringView kSubversionBox{"service:svn"};
-/// The box of a connection; that of the first is kDatabaseBox.
+
+// The arrows that an event follows: to a receiver, into the event store, and into the index.
+inline constexpr QLatin1StringView kPublishFlow{"flow:publish"};
+inline constexpr QLatin1StringView kStoreFlow{"flow:store"};
+inline constexpr QLatin1StringView kIndexFlow{"flow:index"};
+
+/// Returns the ID of the card of a database connection. The first connection has kDatabaseBox.
 QString databaseBox(const ClusterPlan &plan, const QString &connection);
+/// Returns the ID of the card of the service that stores the events.
+QString eventStoreBox(const ClusterPlan &plan);
+/// Returns the key of a ZooKeeper server in TopologyState::elements.
 QString quorumKey(const QString &host);
 
-/// The ids of the nodes' boxes, in the order of the plan: "node:ID"; a second node of that id, and
-/// one without an id, have their position behind it.
+/// Returns the IDs of the nodes' cards in plan order, such as "node:receiver1". The position is
+/// appended for a node whose name is empty or already taken.
 QStringList nodeBoxIds(const ClusterPlan &plan);
 
-/// The id of the box at which an issue of that key of the plan file shows; empty if it concerns
-/// the whole cluster.
+/// Returns the ID of the card that shows the issues of the plan key `where`, or an empty string if
+/// the key concerns the whole cluster.
 QString boxOfKey(const QString &where, const ClusterPlan &plan);
 
-/// The state before any probe: issues at their nodes and services, services not tested. Hints
-/// have no badge.
+/// Returns the state before any connection test: errors and warnings mark their nodes and services,
+/// and the other services are not tested.
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues);
 
 } // namespace das

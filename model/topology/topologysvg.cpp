@@ -76,8 +76,7 @@ private:
     void begin(const QSizeF &size, const Attributes &pairs);
     void drawing(const TopologyDiagram &diagram, const DiagramPage &page);
     void box(const DiagramBox &box);
-    void stripe(const DiagramBox &box);
-    void line(const DiagramLine &line);
+    void arrow(const DiagramArrow &arrow);
     void text(const DiagramText &text);
     void icon(const DiagramIcon &icon);
     const QByteArray &iconSource(const QString &name);
@@ -128,8 +127,8 @@ void SvgWriter::drawing(const TopologyDiagram &diagram, const DiagramPage &page)
                                      QString::number(page.scale, 'f', 4))}});
     for (const DiagramBox &each : diagram.boxes)
         box(each);
-    for (const DiagramLine &each : diagram.lines)
-        line(each);
+    for (const DiagramArrow &each : diagram.arrows)
+        arrow(each);
     for (const DiagramText &each : diagram.texts)
         text(each);
     for (const DiagramIcon &each : diagram.icons)
@@ -140,72 +139,31 @@ void SvgWriter::drawing(const TopologyDiagram &diagram, const DiagramPage &page)
 void SvgWriter::box(const DiagramBox &box)
 {
     m_xml.writeStartElement("g"_L1);
-    if (!box.toolTip.isEmpty()) {
-        QStringList lines;
-        for (const QString &line : box.toolTip.split(u'\n'))
-            lines.append(drawable(line));
-        m_xml.writeTextElement("title"_L1, lines.join(u'\n'));
-    }
-    const Attributes shape{{"rx"_L1, number(box.radius)}};
-    const Attributes edge{{"stroke"_L1, colour(box.edge)},
-                          {"stroke-width"_L1, number(box.edgeWidth)}};
-    const Attributes fill{{"fill"_L1, colour(box.fill)}};
-    if (box.stripe.isEmpty()) {
-        rect(box.rect, shape + fill + (box.edge == ColourRole::None ? Attributes{} : edge));
-    } else {
-        rect(box.rect, shape + fill);
-        stripe(box);
-        rect(box.rect, shape + Attributes{{"fill"_L1, u"none"_s}} + edge);
-    }
+    if (box.kind == BoxKind::Card)
+        m_xml.writeTextElement("title"_L1, box.toolTip());
+    rect(box.rect, {{"rx"_L1, number(box.radius)},
+                    {"fill"_L1, colour(box.fill)},
+                    {"stroke"_L1, colour(box.edge)},
+                    {"stroke-width"_L1, number(box.edgeWidth)}});
     m_xml.writeEndElement();
 }
 
-/// Bands along the left edge, rounded as the box is.
-void SvgWriter::stripe(const DiagramBox &box)
+void SvgWriter::arrow(const DiagramArrow &arrow)
 {
-    const qreal band = box.rect.height() / static_cast<qreal>(box.stripe.size());
-    const QString radius = number(box.radius);
-    for (qsizetype i = 0; i < box.stripe.size(); ++i) {
-        const qreal top = box.rect.top() + band * static_cast<qreal>(i);
-        const QString right = number(box.rect.left() + kStripeWidth);
-        const QString left = number(box.rect.left());
-        const bool isFirst = i == 0;
-        const bool isLast = i + 1 == box.stripe.size();
-        QString path = u"M%1 %2V%3"_s.arg(right, number(top), number(top + band));
-        path += isLast
-                    ? u"H%1a%2 %2 0 0 1 -%2 -%2"_s.arg(number(box.rect.left() + box.radius), radius)
-                    : 'H'_L1 + left;
-        path += isFirst ? u"V%1a%2 %2 0 0 1 %2 -%2z"_s.arg(number(top + box.radius), radius)
-                        : u"V%1z"_s.arg(number(top));
-        element("path"_L1, {{"d"_L1, path}, {"fill"_L1, colour(box.stripe[i])}});
-    }
-}
-
-void SvgWriter::line(const DiagramLine &line)
-{
-    QStringList points;
-    for (const QPointF point : line.points)
-        points.append(number(point.x()) + u',' + number(point.y()));
-    Attributes shape{{"points"_L1, points.join(u' ')},
-                     {"fill"_L1, u"none"_s},
-                     {"stroke"_L1, colour(line.colour)},
-                     {"stroke-width"_L1, number(line.width)}};
-    if (line.dashed)
-        shape.append({"stroke-dasharray"_L1, u"6 3"_s});
-    element("polyline"_L1, shape);
-    for (const QPointF dot : line.dots)
-        element("circle"_L1, {{"cx"_L1, number(dot.x())},
-                              {"cy"_L1, number(dot.y())},
-                              {"r"_L1, number(kDotRadius)},
-                              {"fill"_L1, colour(line.colour)}});
+    const auto point = [](QPointF at) { return number(at.x()) + u',' + number(at.y()); };
+    element("polyline"_L1, {{"points"_L1, point(arrow.start) + u' ' + point(arrow.shaftEnd())},
+                            {"stroke"_L1, colour(arrow.colour)},
+                            {"stroke-width"_L1, number(arrow.width)}});
+    element("polygon"_L1,
+            {{"points"_L1,
+              u"%1 %2 %3"_s.arg(point(arrow.head[0]), point(arrow.head[1]), point(arrow.head[2]))},
+             {"fill"_L1, colour(arrow.colour)}});
 }
 
 void SvgWriter::text(const DiagramText &text)
 {
     if (text.text.isEmpty())
         return;
-    if (!text.patch.isNull())
-        rect(text.patch, {{"fill"_L1, colour(ColourRole::Canvas)}});
     m_xml.writeStartElement("text"_L1);
     attributes({{"x"_L1, number(text.baseline.x())},
                 {"y"_L1, number(text.baseline.y())},
@@ -220,7 +178,7 @@ void SvgWriter::text(const DiagramText &text)
     m_xml.writeEndElement();
 }
 
-/// The elements of the icon's file, with colours in place of what stands for them there.
+/// Copies the elements of the icon's file, and replaces its two placeholder colours.
 void SvgWriter::icon(const DiagramIcon &icon)
 {
     m_xml.writeStartElement("g"_L1);

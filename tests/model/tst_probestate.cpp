@@ -79,7 +79,7 @@ private slots:
         QTest::addColumn<QList<ProbeReport>>("reports");
         QTest::addColumn<Mark>("mark");
         QTest::addColumn<bool>("reachable");
-        QTest::newRow("none: not tested") << QList<ProbeReport>() << Mark::Untested << true;
+        QTest::newRow("none: not tested") << QList<ProbeReport>() << Mark::Unknown << true;
         QTest::newRow("passed") << QList{mysql(Passed), mysql(Passed)} << Mark::Passed << true;
         QTest::newRow("the worst counts")
             << QList{mysql(Passed), mysql(Failed), mysql(Warned)} << Mark::Error << true;
@@ -87,10 +87,10 @@ private slots:
         QTest::newRow("no answer at all: cannot be reached")
             << QList{mysql(Failed), mysql(Skipped)} << Mark::Error << false;
         QTest::newRow("nothing was asked: not tested")
-            << QList{mysql(Skipped)} << Mark::Untested << true;
+            << QList{mysql(Skipped)} << Mark::Unknown << true;
         QTest::newRow("the name resolves: no proof")
             << QList{report(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
-            << Mark::Untested << true;
+            << Mark::Unknown << true;
     }
     void reports_mark_the_box_of_their_service()
     {
@@ -135,7 +135,7 @@ private slots:
         QTest::addColumn<Mark>("mark");
         QTest::addColumn<bool>("reachable");
         QTest::newRow("all answer: HBase itself is not proved")
-            << QList{Passed, Passed, Passed} << Mark::Untested << true;
+            << QList{Passed, Passed, Passed} << Mark::Unknown << true;
         QTest::newRow("two of three hold")
             << QList{Passed, Passed, Failed} << Mark::Warning << true;
         QTest::newRow("one of three does not")

@@ -1,10 +1,8 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "topology/services.h"
-#include "topology/slidelayout.h"
 #include "topology/textmeasure.h"
 #include "topology/topologylayout.h"
-#include "topology/topologytable.h"
 
 #include <QSet>
 #include <QTest>
@@ -95,7 +93,29 @@ bool hasText(const TopologyDiagram &diagram, const QString &boxId, const QString
     });
 }
 
-/// Empty if the diagram keeps the rules that hold for every plan, else what is wrong.
+/// Returns the group or client that touches `point`.
+QString boxNear(const TopologyDiagram &diagram, QPointF point)
+{
+    for (const DiagramBox &box : diagram.boxes) {
+        if (box.kind != BoxKind::Badge && box.rect.adjusted(-3, -3, 3, 3).contains(point))
+            return box.id.section(u':', 1);
+    }
+    return {};
+}
+
+/// Returns the flows of events in a form such as "publishers > receivers".
+QStringList flowsOf(const TopologyDiagram &diagram)
+{
+    QStringList flows;
+    for (const DiagramArrow &arrow : diagram.arrows) {
+        if (arrow.id.startsWith("flow:"_L1))
+            flows.append(boxNear(diagram, arrow.start) + u" > "_s +
+                         boxNear(diagram, arrow.head[0]));
+    }
+    return flows;
+}
+
+/// Checks the rules that hold for every plan. Returns the first violation, or an empty string.
 QString brokenRule(const TopologyDiagram &diagram, const ClusterPlan &plan)
 {
     QSet<QString> ids;
@@ -109,22 +129,18 @@ QString brokenRule(const TopologyDiagram &diagram, const ClusterPlan &plan)
     for (const QString &id : nodeBoxIds(plan))
         if (!ids.contains(id))
             return u"no box "_s + id;
-    for (const BoxKind kind : {BoxKind::Lane, BoxKind::Node, BoxKind::Service}) {
-        const QList<DiagramBox> boxes = boxesOf(diagram, kind);
+    const QList<DiagramBox> groups = boxesOf(diagram, BoxKind::Group);
+    const QList<DiagramBox> cards = boxesOf(diagram, BoxKind::Card);
+    for (const QList<DiagramBox> &boxes : {groups + boxesOf(diagram, BoxKind::Client), cards}) {
         for (qsizetype i = 0; i < boxes.size(); ++i)
             for (qsizetype k = 0; k < i; ++k)
                 if (boxes[i].rect.intersects(boxes[k].rect))
                     return boxes[i].id + u" overlaps "_s + boxes[k].id;
     }
-    const QRectF frame = diagram.boxes.first().rect;
-    const QList<DiagramBox> lanes = boxesOf(diagram, BoxKind::Lane);
-    for (const DiagramBox &lane : lanes)
-        if (!holds(frame, lane.rect))
-            return lane.id + u" leaves the frame"_s;
-    for (const DiagramBox &node : boxesOf(diagram, BoxKind::Node))
+    for (const DiagramBox &card : cards)
         if (std::ranges::none_of(
-                lanes, [&node](const DiagramBox &lane) { return holds(lane.rect, node.rect); }))
-            return node.id + u" is in no lane"_s;
+                groups, [&card](const DiagramBox &group) { return holds(group.rect, card.rect); }))
+            return card.id + u" is in no group"_s;
     for (const DiagramText &text : diagram.texts) {
         const DiagramBox *box = boxNamed(diagram, text.boxId);
         if (!holds(box == nullptr ? diagram.bounds : box->rect, rectOf(text)))
@@ -139,62 +155,25 @@ class TestTopologyLayout : public QObject {
     Q_OBJECT
 
 private slots:
-    void large_cluster_fits_on_a_slide()
-    {
-        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        plan.nodes += QList<NodePlan>(80, plan.nodes.first());
-        const TopologyDiagram slide =
-            layoutSlide(u"orders"_s, plan, nullptr, topologyState(plan, {}));
-        QCOMPARE(slide.bounds.width() * 9, slide.bounds.height() * 16);
-        QVERIFY(slide.icons.isEmpty());
-        QStringList texts;
-        for (const DiagramBox &box : slide.boxes) {
-            QVERIFY(slide.bounds.contains(box.rect));
-            for (const DiagramText &text : slide.texts) {
-                if (text.boxId == box.id && box.rect.contains(text.baseline))
-                    texts.append(text.text);
-            }
-        }
-        for (const QString &text :
-             {u"+78"_s, u"indexer2"_s, u"HBase: hbase1.example.com"_s, u"Dashboard users"_s})
-            QVERIFY2(texts.contains(text), qPrintable(texts.join(u'|')));
-    }
-
     void each_service_has_its_own_title_and_label()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.databases.metrics.url = u"jdbc:postgresql://192.0.2.60:5432/metrics"_s;
-        plan.eventStore.zookeeperQuorum = {u"hadoop1.example.com"_s, u"hadoop2.example.com"_s};
         const QList<TopologyService> services = topologyServices(plan, nullptr, {});
         QCOMPARE((QStringList{services[1].title, services[1].host, services[1].detail}),
                  (QStringList{u"PostgreSQL"_s, u"192.0.2.60"_s, u"1 database"_s}));
-        QCOMPARE(services[2].chips.value(1).label, u"hadoop2"_s);
     }
 
     void layout_is_valid_for_any_number_of_nodes_data()
     {
         QTest::addColumn<int>("count");
-        QTest::addColumn<QSizeF>("card");
-        constexpr QSizeF kFull(176, 62);
-        constexpr QSizeF kCompact(116, 38);
-        constexpr QSizeF kTile(31, 21);
-        QTest::newRow("no node") << 0 << QSizeF();
-        QTest::newRow("1 is full") << 1 << kFull;
-        QTest::newRow("2 are full") << 2 << kFull;
-        QTest::newRow("7 are full") << 7 << kFull;
-        QTest::newRow("16 are full") << 16 << kFull;
-        QTest::newRow("17 are compact") << 17 << kCompact;
-        QTest::newRow("40 are compact") << 40 << kCompact;
-        QTest::newRow("60 are compact") << 60 << kCompact;
-        QTest::newRow("61 are tiles") << 61 << kTile;
-        QTest::newRow("200 are tiles") << 200 << kTile;
-        QTest::newRow("1000 are tiles") << 1000 << kTile;
+        for (const int count : {0, 1, 2, 7, 12, 13, 40, 200, 1000})
+            QTest::addRow("%d nodes", count) << count;
     }
 
     void layout_is_valid_for_any_number_of_nodes()
     {
         QFETCH(int, count);
-        QFETCH(QSizeF, card);
         const ClusterPlan plan = planOf(count);
         QList<Issue> issues;
         for (int i = 0; i < count; i += 9)
@@ -202,11 +181,7 @@ private slots:
                 issue(i % 2 == 0 ? Severity::Error : Severity::Warning, u"nodes/%1/port"_s.arg(i)));
         const TopologyDiagram diagram = layout(plan, issues);
         QCOMPARE(brokenRule(diagram, plan), QString());
-        const QList<DiagramBox> nodes = boxesOf(diagram, BoxKind::Node);
-        QCOMPARE(nodes.size(), count);
-        for (const DiagramBox &node : nodes)
-            QCOMPARE(node.rect.size(), card);
-        QCOMPARE(boxesOf(diagram, BoxKind::Service).size(), 4);
+        QCOMPARE(boxesOf(diagram, BoxKind::Card).size(), count + 4);
     }
 
     void layout_is_valid_for_any_text_data()
@@ -252,75 +227,76 @@ private slots:
         }
         const TopologyDiagram diagram = layout(plan);
         QCOMPARE(brokenRule(diagram, plan), QString());
-        QStringList lanes;
-        for (const DiagramBox &lane : boxesOf(diagram, BoxKind::Lane))
-            lanes.append(lane.id);
-        QCOMPARE(lanes.size(), 16);
-        QCOMPARE(lanes.first(4), QStringList({u"lane:receiver"_s, u"lane:analyzer"_s,
-                                              u"lane:indexer"_s, u"lane:dashboard"_s}));
-        QCOMPARE(lanes[4], u"lane:receiver+indexer+analyzer+dashboard"_s);
-        QCOMPARE(lanes.last(), u"lane:"_s);
+        plan.nodes.resize(12); // These nodes have full cards, which name their roles.
+        QCOMPARE(brokenRule(layout(plan), plan), QString());
+        QVERIFY(hasText(layout(plan), u"node:node4"_s, u"Receiver, Indexer"_s));
     }
 
-    void sample_diagram_has_the_expected_texts()
+    void arrows_follow_the_events()
     {
-        const TopologyDiagram diagram = layout(sample());
-        QCOMPARE(diagram.bounds.size(), QSizeF(908, 434)); // two columns, four lanes
-        QVERIFY(hasText(diagram, u"frame"_s, u"Cluster wso2.qa.das.domain"_s));
-        QVERIFY(hasText(diagram, u"frame"_s, u"7 nodes, Cluster port 4000, HTTPS 9443"_s));
-        QVERIFY(hasText(diagram, u"lane:receiver"_s, u"Receivers"_s));
-        QVERIFY(hasText(diagram, u"lane:receiver"_s, u"Thrift 7611, 7711"_s));
-        QVERIFY(hasText(diagram, u"lane:analyzer"_s, u"Spark web UI 8081, 4040"_s));
-        QVERIFY(hasText(diagram, u"lane:indexer"_s, u"No additional ports"_s));
-        QVERIFY(hasText(diagram, u"lane:dashboard"_s, u"Dashboard"_s));
-        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.0.2.205:4000"_s));
-        QVERIFY(!hasText(diagram, u"node:receiver1"_s, u"HTTPS 9443"_s));
-        QCOMPARE(iconAt(diagram, u"node:receiver1"_s), u"commit"_s);
-        QVERIFY(hasText(diagram, u"service:mysql"_s, u"11 databases"_s));
-        QVERIFY(hasText(diagram, u"service:hbase"_s, u"hbase3"_s));
-        QVERIFY(hasText(diagram, u"service:svn"_s, u"das300rc_repo"_s));
-        QStringList labels;
-        for (const DiagramText &text : diagram.texts)
-            if (!text.patch.isNull())
-                labels.append(text.text);
-        QCOMPARE(labels,
-                 QStringList({u"JDBC 3306"_s, u"ZooKeeper 2181"_s, u"RPC 9000"_s, u"HTTP 80"_s}));
+        QCOMPARE(flowsOf(layout(sample())),
+                 (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
+                              u"event-store > analyzers"_s, u"analyzers > event-store"_s,
+                              u"event-store > indexers"_s, u"event-store > dashboards"_s,
+                              u"dashboards > users"_s}));
     }
 
-    void offset_shows_on_card_and_in_lane()
+    void pair_is_one_group_that_writes_and_reads()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        const TopologyDiagram diagram = layout(plan);
+        QCOMPARE(brokenRule(diagram, plan), QString());
+        QVERIFY(hasText(diagram, u"group:receivers"_s, u"High-availability pair"_s));
+        QCOMPARE(flowsOf(diagram),
+                 (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
+                              u"event-store > receivers"_s, u"receivers > users"_s}));
+    }
+
+    void cards_show_name_address_and_state()
+    {
+        TopologyState state;
+        state.elements[u"node:receiver1"_s] = {
+            .mark = Mark::Passed, .status = u"Running"_s, .badges = {{u"Active"_s, true}}};
+        state.elements[kDatabaseBox] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
+        const TopologyDiagram diagram =
+            layoutTopology(sample(), profileById(sample().product), state);
+        QCOMPARE(brokenRule(diagram, sample()), QString());
+        for (const QString &text : {u"receiver1"_s, u"192.0.2.205"_s, u"Running"_s})
+            QVERIFY2(hasText(diagram, u"node:receiver1"_s, text), qPrintable(text));
+        QCOMPARE(boxNamed(diagram, u"node:receiver1"_s)->label, u"receiver1, Running, Active"_s);
+        QCOMPARE(iconAt(diagram, u"node:receiver1"_s), u"ok"_s);
+        QCOMPARE(iconAt(diagram, u"node:receiver2"_s), u"server"_s);
+        QVERIFY(hasText(diagram, kDatabaseBox, u"MariaDB 10.11.19"_s));
+        QVERIFY(hasText(diagram, {}, u"Thrift 7611"_s));
+    }
+
+    void cards_do_not_move_when_a_state_changes()
+    {
+        TopologyState state;
+        state.elements[u"node:indexer1"_s] = {.mark = Mark::Error, .status = u"x"_s.repeated(80)};
+        const ProductProfile *profile = profileById(sample().product);
+        QCOMPARE(boxNamed(layoutTopology(sample(), profile, state), u"node:indexer2"_s)->rect,
+                 boxNamed(layoutTopology(sample(), profile, {}), u"node:indexer2"_s)->rect);
+    }
+
+    void different_offsets_move_the_ports_to_the_cards()
     {
         ClusterPlan plan = sample();
         plan.nodes[0].portOffset = 1;
         const TopologyDiagram diagram = layout(plan);
-        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"HTTPS 9444, offset 1"_s));
-        QVERIFY(hasText(diagram, u"lane:receiver"_s, u"Port offsets differ"_s));
-        QVERIFY(!hasText(diagram, u"lane:receiver"_s, u"Thrift 7611, 7711"_s));
+        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.0.2.205:9444"_s));
+        QVERIFY(!hasText(diagram, {}, u"Thrift 7611"_s));
     }
 
-    void links_touch_frame_and_service()
-    {
-        const TopologyDiagram diagram = layout(planOf(30));
-        const qreal right = diagram.boxes.first().rect.right();
-        for (const DiagramBox &service : boxesOf(diagram, BoxKind::Service)) {
-            const QString id = "link:"_L1 + service.id.section(u':', 1);
-            const auto line = std::ranges::find(diagram.lines, id, &DiagramLine::id);
-            QVERIFY2(line != diagram.lines.end(), qPrintable(id));
-            QCOMPARE(line->points.first().x(), right);
-            QCOMPARE(line->points.last(), QPointF(service.rect.left(), service.rect.center().y()));
-            QCOMPARE(line->points.first().y(), line->points.last().y());
-            QVERIFY(!line->dashed);
-        }
-    }
-
-    void unreachable_service_has_a_dashed_line()
+    void responding_zookeeper_is_shown_when_hbase_does_not_respond()
     {
         const ClusterPlan plan = sample();
         TopologyState state = topologyState(plan, {});
-        state.elements[kSubversionBox] = {Mark::Error, false, u"no answer"_s, {}};
+        state.elements[kHBaseBox] = {.mark = Mark::Error, .reachable = false};
+        state.elements[quorumKey(plan.eventStore.zookeeperQuorum.first())].mark = Mark::Passed;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
-        for (const DiagramLine &line : diagram.lines)
-            if (!line.id.isEmpty())
-                QCOMPARE(line.dashed, line.id == u"link:svn"_s);
+        QVERIFY(hasText(diagram, kHBaseBox, u"No response"_s));
+        QVERIFY(hasText(diagram, u"group:event-store"_s, u"ZooKeeper: 1 of 3 responded"_s));
     }
 
     void services_follow_the_plan_data()
@@ -415,31 +391,6 @@ private slots:
         QVERIFY(shown.endsWith(u"com"_s));
         QCOMPARE(elidedMiddle(text, 1000, 12), text);
         QCOMPARE(elidedMiddle(text, 2, 12), QString());
-    }
-
-    void table_has_every_box()
-    {
-        const ClusterPlan plan = sample();
-        const TopologyState state =
-            topologyState(plan, {issue(Severity::Error, u"nodes/1/port"_s)});
-        const ProductProfile *profile = profileById(plan.product);
-        const QList<TopologyRow> rows = topologyTable(plan, profile, state);
-        const TopologyDiagram diagram = layoutTopology(plan, profile, state);
-        QStringList drawn;
-        for (const DiagramBox &box : diagram.boxes)
-            if (box.kind == BoxKind::Node || box.kind == BoxKind::Service)
-                drawn.append(box.id);
-        QStringList listed;
-        for (const TopologyRow &row : rows)
-            listed.append(row.boxId);
-        QCOMPARE(listed, drawn);
-        QCOMPARE(rows[0].group, u"Receivers (2)"_s);
-        QCOMPARE(rows[0].issue, u"commits to Subversion"_s);
-        QCOMPARE(rows[0].connectsTo, u"all 4 services"_s);
-        QCOMPARE(rows[1].state, u"error"_s);
-        QCOMPARE(rows[1].ports, u"4000, 9443, 9763, 7611, 7711, 9611, 9711, 11224, 10005"_s);
-        QCOMPARE(rows.last().ports, u"HTTP 80"_s);
-        QCOMPARE(rows.last().state, u"not tested"_s);
     }
 };
 

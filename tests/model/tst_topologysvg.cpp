@@ -116,7 +116,6 @@ private slots:
         QCOMPARE(texts.value(0), u"orders-cluster"_s);
         QCOMPARE(texts.value(1),
                  u"WSO2 DAS 3.0.0, fully distributed, 7 nodes, 1 error, 2 warnings"_s);
-        QVERIFY(!texts.contains(u"cannot be reached"_s)); // the legend has only what is drawn
     }
 
     void origin_is_printed_only_when_given()
@@ -138,16 +137,8 @@ private slots:
         state.elements[kDatabaseBox].mark = Mark::Passed;
         const QByteArray svg = svgOf(sample(), state, u"a"_s);
         QVERIFY(!svg.contains("currentColor"));
-        QVERIFY(svg.contains("M4.7 8.3l2.3 2.3 4.3-4.8")); // the tick of the legend
+        QVERIFY(svg.contains("M4.7 8.3l2.3 2.3 4.3-4.8")); // The check mark of the icon.
         QVERIFY(svg.contains("fill=\"#1a6b3c\""));
-    }
-
-    void each_card_has_one_stripe_per_role()
-    {
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
-        const QByteArray svg = svgOf(plan);
-        for (const char *stripe : {"#2f6fb3", "#0f7b83", "#7a4fb0", "#a8487e"})
-            QCOMPARE(svg.count(QByteArray("fill=\"") + stripe), plan.nodes.size());
     }
 };
 

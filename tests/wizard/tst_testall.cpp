@@ -1,17 +1,15 @@
 #include "connections/connectiontests.h"
-#include "diagram/diagramscene.h"
 #include "diagram/diagramview.h"
-#include "diagram/topologytableview.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
 #include "probe/probesocket.h"
 #include "support/faultserver.h"
 #include "support/scriptedprobes.h"
 #include "support/wizarddriver.h"
+#include "topology/topologystate.h"
 #include "widgets/elidedlabel.h"
 
 #include <QApplication>
-#include <QTabBar>
 #include <QTest>
 #include <QToolButton>
 
@@ -95,12 +93,10 @@ struct Page {
         driver.wizard().resize(1180, 800);
         driver.wizard().goToStep(u"topology"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);
-        table = driver.find<TopologyTableView>(u"topologyTable"_s);
         QApplication::processEvents();
     }
 
     ConnectionTests &tests() { return ConnectionTests::of(driver.session()); }
-    DiagramScene &boxes() const { return view->boxes(); }
     QString text(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
     QString line() { return text(u"topologyExportLabel"_s); }
     QString button() { return driver.find<QToolButton>(u"testAllButton"_s)->text().remove(u'&'); }
@@ -109,26 +105,11 @@ struct Page {
         driver.click(u"testAllButton"_s);
         QTRY_VERIFY(line().startsWith("Tested at"_L1));
     }
-    /// "State: Issue" of the table's row of that name.
-    QString tableRow(const QString &name)
-    {
-        const QAbstractItemModel *model = table->model();
-        for (int group = 0; group < model->rowCount(); ++group) {
-            const QModelIndex parent = model->index(group, 0);
-            for (int row = 0; row < model->rowCount(parent); ++row) {
-                const auto cell = [&](int column) {
-                    return model->index(row, column, parent).data().toString();
-                };
-                if (cell(0) == name)
-                    return cell(4) + u": "_s + cell(5);
-            }
-        }
-        return u"no such row"_s;
-    }
+    QString label(const QString &cardId) const { return view->card(cardId).label; }
+    QString issue(const QString &cardId) const { return view->card(cardId).details.constLast(); }
 
     test::WizardDriver driver;
     DiagramView *view = nullptr;
-    TopologyTableView *table = nullptr;
 };
 
 } // namespace
@@ -155,8 +136,8 @@ private slots:
         page.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(page.line(), u"Testing 5 of 8. You can keep working."_s);
         QCOMPARE(page.tests().counts().runningCount, 3);
-        QVERIFY(page.tableRow(u"MySQL 5.7.44"_s).startsWith("passed"_L1));
-        QVERIFY(page.tableRow(u"Subversion"_s).startsWith("cannot be reached"_L1));
+        QVERIFY(page.label(kDatabaseBox).contains("Test passed"_L1));
+        QVERIFY(page.label(kSubversionBox).contains("No response"_L1));
 
         // The window is alive meanwhile: pages are gone to, a value is changed and taken back.
         QVERIFY(page.driver.isNextEnabled());
@@ -178,45 +159,38 @@ private slots:
         Page page(pictured());
         QCOMPARE(page.button(), u"Test all"_s);
         QCOMPARE(page.line(), u"7 connections to 4 services"_s);
-        QVERIFY(page.tableRow(u"MySQL"_s).startsWith("not tested"_L1));
+        QVERIFY(page.label(kDatabaseBox).contains("Not tested"_L1));
         page.testAll();
-        QCOMPARE(page.tableRow(u"MySQL 5.7.44"_s),
-                 u"error: The server allows 151, this cluster may open 2,100; 11 databases"_s);
-        QVERIFY2(page.tableRow(u"HBase 1.1.2"_s).startsWith("warning: "_L1),
-                 qPrintable(page.tableRow(u"HBase 1.1.2"_s)));
-        QVERIFY(page.tableRow(u"HBase 1.1.2"_s).contains("hbase3: error"_L1));
-        QVERIFY(page.tableRow(u"HBase 1.1.2"_s).contains("hbase2: passed"_L1));
-        QCOMPARE(page.tableRow(u"HDFS"_s), u"warning: hbase1.example.com:9000 is in safe mode"_s);
-        QVERIFY(page.tableRow(u"Subversion"_s).startsWith("cannot be reached: "_L1));
-        QCOMPARE(page.tableRow(u"receiver2"_s), u"error: receiver2.example.com does not resolve"_s);
+        QCOMPARE(page.label(kDatabaseBox), u"MySQL 5.7.44, Error, 11 databases"_s);
+        QCOMPARE(page.issue(kDatabaseBox), u"The server allows 151, this cluster may open 2,100"_s);
+        QCOMPARE(page.label(kHBaseBox), u"HBase 1.1.2, Warning"_s);
+        QCOMPARE(page.issue(kHdfsBox), u"hbase1.example.com:9000 is in safe mode"_s);
+        QVERIFY(page.label(kSubversionBox).contains("No response"_L1));
         QCOMPARE(page.driver.reason(), u"4 connections failed, 1 warning (you can continue)"_s);
         QVERIFY(page.driver.isNextEnabled());
-        QVERIFY(page.boxes().boxToolTip(u"service:svn"_s).contains("refuses"_L1));
+        QVERIFY(page.issue(kSubversionBox).contains("refuses"_L1));
         page.driver.saveScreenshot(u"topology-tested"_s);
-        page.driver.find<QTabBar>(u"topologyTabs"_s)->setCurrentIndex(1);
-        QApplication::processEvents();
-        page.driver.saveScreenshot(u"topology-tested-table"_s);
     }
 
     void panel_shows_the_worst_report_and_its_hint()
     {
         Page page(pictured());
         page.testAll();
-        page.boxes().selectBox(u"service:svn"_s);
+        page.view->selectCard(u"service:svn"_s);
         QCOMPARE(page.text(u"topologySelectionFinding"_s),
                  u"svn.example.com:80 refuses the connection"_s);
         QVERIFY(page.text(u"topologySelectionPorts"_s).startsWith("Start the server. "_L1));
         QApplication::processEvents();
         page.driver.saveScreenshot(u"topology-tested-selected"_s);
-        page.boxes().selectBox(u"node:receiver2"_s);
+        page.view->selectCard(u"node:receiver2"_s);
         QCOMPARE(page.text(u"topologySelectionFinding"_s),
                  u"receiver2.example.com does not resolve"_s);
-        page.boxes().selectBox(u"service:hbase"_s);
+        page.view->selectCard(u"service:hbase"_s);
         QCOMPARE(page.text(u"topologySelectionFinding"_s),
                  u"hbase3.example.com:2181 did not respond within 3 s"_s);
-        page.boxes().selectBox(u"node:receiver1"_s);
+        page.view->selectCard(u"node:receiver1"_s);
         QVERIFY(!page.driver.find(u"topologySelectionFinding"_s)->isVisible());
-        page.boxes().selectBox(u"service:svn"_s);
+        page.view->selectCard(u"service:svn"_s);
         page.driver.click(u"topologyGoToButton"_s);
         QCOMPARE(page.driver.step(), u"deployment-synchronizer"_s);
         QCOMPARE(QApplication::focusWidget(), page.driver.find(u"svnUrlEdit"_s));
@@ -228,8 +202,8 @@ private slots:
         page.testAll();
         page.driver.session().update(u"host"_s,
                                      [](ClusterPlan &plan) { plan.connection().host = u"db2"_s; });
-        QVERIFY(page.tableRow(u"MySQL"_s).startsWith("not tested"_L1));
-        QVERIFY(page.tableRow(u"Subversion"_s).startsWith("cannot be reached"_L1));
+        QVERIFY(page.label(kDatabaseBox).contains("Not tested"_L1));
+        QVERIFY(page.label(kSubversionBox).contains("No response"_L1));
         QVERIFY(page.line().startsWith("Changed since the test at"_L1));
     }
 
@@ -239,8 +213,8 @@ private slots:
         page.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
         page.driver.click(u"testAllButton"_s);
         QTRY_VERIFY(page.line().endsWith("Password missing: MySQL."_L1));
-        QVERIFY(page.tableRow(u"MySQL"_s).startsWith("not tested"_L1));
-        QVERIFY(page.tableRow(u"HDFS"_s).startsWith("warning"_L1));
+        QVERIFY(page.label(kDatabaseBox).contains("Not tested"_L1));
+        QVERIFY(page.label(kHdfsBox).contains("Warning"_L1));
     }
 
     void password_is_requested_if_nothing_else_can_be_tested()

@@ -1,25 +1,19 @@
 #include "plan/sampleplan.h"
 #include "support/wizarddriver.h"
-#include "topology/topologytable.h"
+#include "topology/topologylayout.h"
 
-#include "diagram/diagramscene.h"
-#include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
-#include "diagram/topologytableview.h"
 #include "page/planpage.h"
 #include "widgets/elidedlabel.h"
 
-#include <QAbstractItemModelTester>
+#include <QAccessible>
 #include <QApplication>
 #include <QImage>
 #include <QMenu>
-#include <QMouseEvent>
 #include <QPushButton>
 #include <QSignalSpy>
-#include <QTabBar>
 #include <QTest>
 #include <QToolButton>
-#include <QWheelEvent>
 
 using namespace Qt::StringLiterals;
 
@@ -59,19 +53,12 @@ struct Page {
         driver.wizard().resize(1180, 800);
         driver.wizard().goToStep(u"topology"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);
-        table = driver.find<TopologyTableView>(u"topologyTable"_s);
         QApplication::processEvents();
     }
 
-    DiagramScene &boxes() const { return view->boxes(); }
     PlanPage *page() { return driver.wizard().page(u"topology"_s); }
-    QPoint middleOf(const QString &box) const
-    {
-        return view->mapFromScene(boxes().boxRect(box).center());
-    }
+    QPoint middleOf(const QString &box) const { return view->cardRect(box).center(); }
     QString text(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
-    QString zoomText() { return driver.find<QToolButton>(u"zoomButton"_s)->text(); }
-    void showTable() { driver.find<QTabBar>(u"topologyTabs"_s)->setCurrentIndex(1); }
     void exportAs(const QString &suffix)
     {
         driver.wizard()
@@ -79,16 +66,9 @@ struct Page {
             ->findChild<QAction *>(suffix)
             ->trigger();
     }
-    void wheel(int notches, Qt::KeyboardModifiers modifiers, QPoint at) const
-    {
-        QWheelEvent event(QPointF(at), view->viewport()->mapToGlobal(QPointF(at)), {},
-                          {0, notches * 120}, Qt::NoButton, modifiers, Qt::NoScrollPhase, false);
-        QApplication::sendEvent(view->viewport(), &event);
-    }
 
     test::WizardDriver driver;
     DiagramView *view = nullptr;
-    TopologyTableView *table = nullptr;
 };
 
 } // namespace
@@ -103,14 +83,13 @@ private slots:
         QCOMPARE(page.page()->status().summary, u"7 nodes, 4 services"_s);
     }
 
-    void click_selects_in_diagram_table_and_panel()
+    void click_selects_a_card_and_shows_its_details()
     {
         Page page(sharedAddress());
-        QCOMPARE(page.text(u"topologySelectionName"_s), u"Nothing selected"_s);
+        QCOMPARE(page.text(u"topologySelectionName"_s), u"Details"_s);
         QTest::mouseClick(page.view->viewport(), Qt::LeftButton, {},
                           page.middleOf(u"node:receiver2"_s));
-        QCOMPARE(page.boxes().selectedBox(), u"node:receiver2"_s);
-        QCOMPARE(page.table->selectedBox(), u"node:receiver2"_s);
+        QCOMPARE(page.view->selectedCard().id, u"node:receiver2"_s);
         QCOMPARE(page.text(u"topologySelectionName"_s), u"receiver2   192.0.2.205"_s);
         QVERIFY(page.text(u"topologySelectionFinding"_s).contains("192.0.2.205:4000"_L1));
         QVERIFY(page.text(u"topologySelectionPorts"_s)
@@ -118,87 +97,10 @@ private slots:
         QApplication::processEvents();
         page.driver.saveScreenshot(u"topology"_s);
 
-        page.showTable();
-        QTest::qWait(0);
-        page.table->selectBox(u"service:mysql"_s);
-        QCOMPARE(page.boxes().selectedBox(), u"service:mysql"_s);
-        QCOMPARE(page.text(u"topologySelectionPorts"_s),
-                 u"JDBC 3306, used by all nodes. 11 databases."_s);
-        page.table->selectBox(u"node:analyzer2"_s);
-        QVERIFY(!page.driver.find(u"topologySelectionFinding"_s)->isVisible());
-        page.driver.saveScreenshot(u"topology-table"_s);
-    }
-
-    void long_status_text_does_not_shrink_the_tabs()
-    {
-        Page page(sharedAddress());
-        page.driver.wizard().resize(1024, 700);
-        const auto *tabs = page.driver.find<QTabBar>(u"topologyTabs"_s);
-        static_cast<DiagramToolBar *>(tabs->parentWidget())
-            ->showTests(false, true, u"Tested at 14:02. "_s.repeated(30));
-        QApplication::processEvents();
-        QCOMPARE_GE(tabs->width(), tabs->sizeHint().width());
-    }
-
-    void ctrl_click_selects_one_box_only()
-    {
-        Page page(sharedAddress());
-        for (const QString &box : {u"node:receiver1"_s, u"node:indexer2"_s})
-            QTest::mouseClick(page.view->viewport(), Qt::LeftButton, Qt::ControlModifier,
-                              page.middleOf(box));
-        QCOMPARE(page.boxes().selectedBox(), u"node:indexer2"_s);
-    }
-
-    void click_at_the_edge_of_a_tile_selects_that_tile()
-    {
-        Page page(planOf(200));
-        const QRectF tile = page.boxes().boxRect(u"node:node8"_s);
-        for (const QPointF at :
-             {tile.topLeft() + QPointF(2, 2), tile.bottomRight() - QPointF(2, 2)}) {
-            page.boxes().selectBox({});
-            QTest::mouseClick(page.view->viewport(), Qt::LeftButton, {},
-                              page.view->mapFromScene(at));
-            QCOMPARE(page.boxes().selectedBox(), u"node:node8"_s);
-        }
-    }
-
-    void click_beside_the_boxes_clears_the_selection_data()
-    {
-        QTest::addColumn<qreal>("zoom");
-        QTest::newRow("in fit") << 0.0;
-        QTest::newRow("zoomed") << 0.6;
-    }
-    void click_beside_the_boxes_clears_the_selection()
-    {
-        QFETCH(qreal, zoom);
-        Page page(sharedAddress());
-        if (zoom > 0)
-            page.view->setZoom(zoom);
-        page.boxes().selectBox(u"node:receiver1"_s);
+        page.view->selectCard(u"service:mysql"_s);
+        QCOMPARE(page.text(u"topologySelectionPorts"_s), u"JDBC 3306, used by all nodes."_s);
         QTest::mouseClick(page.view->viewport(), Qt::LeftButton, {}, QPoint(4, 4));
-        QCOMPARE(page.boxes().selectedBox(), QString());
-        QCOMPARE(page.table->selectedBox(), QString());
-    }
-
-    void drag_beside_the_boxes_pans()
-    {
-        Page page(sharedAddress());
-        page.view->setZoom(3);
-        QApplication::processEvents();
-        const QPointF before = page.view->mapToScene(QPoint(0, 0));
-        const QRectF box = page.boxes().boxRect(u"node:analyzer2"_s);
-        const QPoint from = page.view->mapFromScene(box.bottomRight()) + QPoint(8, 8);
-        QWidget *viewport = page.view->viewport();
-        QVERIFY(viewport->rect().contains(from));
-        QTest::mousePress(viewport, Qt::LeftButton, {}, from);
-        QMouseEvent move(QEvent::MouseMove, QPointF(from - QPoint(90, 60)),
-                         viewport->mapToGlobal(QPointF(from - QPoint(90, 60))), Qt::NoButton,
-                         Qt::LeftButton, {});
-        QApplication::sendEvent(viewport, &move);
-        QTest::mouseRelease(viewport, Qt::LeftButton, {}, from - QPoint(90, 60));
-        const QPointF way =
-            (page.view->mapToScene(QPoint(0, 0)) - before) * page.view->transform().m11();
-        QCOMPARE(way.toPoint(), QPoint(90, 60));
+        QCOMPARE(page.view->selectedCard().id, QString());
     }
 
     void panel_keeps_its_height()
@@ -206,7 +108,7 @@ private slots:
         Page page(sharedAddress());
         const int height = page.driver.find(u"topologySelectionPanel"_s)->height();
         for (const QString &box : {u"node:receiver2"_s, u"node:analyzer1"_s, u"service:hbase"_s}) {
-            page.boxes().selectBox(box);
+            page.view->selectCard(box);
             QApplication::processEvents();
             QCOMPARE(page.driver.find(u"topologySelectionPanel"_s)->height(), height);
         }
@@ -221,11 +123,10 @@ private slots:
             QTest::newRow(name) << QString::fromLatin1(from) << arrow << QString::fromLatin1(to);
         };
         row("the first where none is selected", "", Qt::Key_Down, "node:receiver1");
-        row("its neighbour", "node:receiver1", Qt::Key_Right, "node:receiver2");
-        row("the lane below", "node:receiver2", Qt::Key_Down, "node:analyzer2");
-        row("the lane above", "node:dashboard", Qt::Key_Up, "node:indexer1");
-        row("out of the cluster", "node:receiver2", Qt::Key_Right, "service:mysql");
-        row("back into it", "service:svn", Qt::Key_Left, "node:dashboard");
+        row("its neighbour", "node:receiver1", Qt::Key_Down, "node:receiver2");
+        row("along the flow", "node:receiver2", Qt::Key_Right, "service:hbase");
+        row("the group above", "service:hbase", Qt::Key_Up, "node:analyzer1");
+        row("the shared services", "node:indexer1", Qt::Key_Down, "service:mysql");
         row("nowhere at the edge", "node:receiver1", Qt::Key_Left, "node:receiver1");
     }
     void arrows_go_to_the_nearest_box()
@@ -233,24 +134,23 @@ private slots:
         QFETCH(QString, from);
         QFETCH(Qt::Key, arrow);
         Page page(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        page.boxes().selectBox(from);
+        page.view->selectCard(from);
         QTest::keyClick(page.view, arrow);
-        QTEST(page.boxes().selectedBox(), "to");
+        QTEST(page.view->selectedCard().id, "to");
     }
 
     void enter_and_double_click_go_to_the_field()
     {
         Page page(sharedAddress());
         const QSignalSpy spy(page.page(), &PlanPage::goToFieldRequested);
-        page.boxes().selectBox(u"node:indexer1"_s);
+        page.view->selectCard(u"node:indexer1"_s);
         QTest::keyClick(page.view, Qt::Key_Return);
         QTest::mouseDClick(page.view->viewport(), Qt::LeftButton, {},
                            page.middleOf(u"service:svn"_s));
-        page.boxes().selectBox(u"node:receiver2"_s); // its issue is at the field
+        page.view->selectCard(u"node:receiver2"_s); // its issue is at the field
         page.driver.click(u"topologyGoToButton"_s);
-        page.showTable();
-        page.table->selectBox(u"node:analyzer1"_s);
-        QTest::keyClick(page.table, Qt::Key_Return);
+        page.view->selectCard(u"node:analyzer1"_s);
+        QTest::keyClick(page.view, Qt::Key_Return);
         QStringList places;
         for (const QList<QVariant> &arguments : spy)
             places.append(arguments.first().toString());
@@ -264,10 +164,9 @@ private slots:
     void escape_clears_the_selection_and_never_closes()
     {
         Page page(sharedAddress());
-        page.boxes().selectBox(u"node:indexer1"_s);
+        page.view->selectCard(u"node:indexer1"_s);
         QTest::keyClick(page.view, Qt::Key_Escape);
-        QVERIFY(page.boxes().selectedBox().isEmpty());
-        QVERIFY(page.table->selectedBox().isEmpty());
+        QVERIFY(page.view->selectedCard().id.isEmpty());
         QTest::keyClick(page.view, Qt::Key_Escape);
         QVERIFY(page.driver.wizard().isVisible());
     }
@@ -275,65 +174,15 @@ private slots:
     void fix_resolves_the_issue_and_can_be_undone()
     {
         Page page(sharedAddress());
-        page.boxes().selectBox(u"node:receiver2"_s);
+        page.view->selectCard(u"node:receiver2"_s);
         QVERIFY(page.driver.find(u"topologyFixButton"_s)->isVisible());
         page.driver.click(u"topologyFixButton"_s);
         QCOMPARE(page.driver.session().plan().nodes[1].port, 4001);
-        QCOMPARE(page.boxes().selectedBox(), u"node:receiver2"_s);
+        QCOMPARE(page.view->selectedCard().id, u"node:receiver2"_s);
         QVERIFY(page.text(u"topologySelectionPorts"_s).startsWith("Cluster 4001."_L1));
         page.driver.session().undoStack().undo();
         QCOMPARE(page.driver.session().plan().nodes[1].port, 4000);
         QVERIFY(page.text(u"topologySelectionPorts"_s).startsWith("Cluster 4000."_L1));
-    }
-
-    void fit_follows_the_window_until_the_user_zooms()
-    {
-        Page page(sharedAddress());
-        QCOMPARE(page.zoomText(), u"Fit"_s);
-        const qreal before = page.view->zoom();
-        page.driver.wizard().resize(1024, 700);
-        QApplication::processEvents();
-        QVERIFY(page.view->zoom() < before);
-        page.driver.saveScreenshot(u"topology-1024x700"_s);
-        const QPointF middle = page.view->sceneRect().center();
-        page.driver.click(u"zoomInButton"_s);
-        QVERIFY(!page.view->isFit());
-        const QPointF shown = page.view->mapToScene(page.view->viewport()->rect().center());
-        QVERIFY(QLineF(shown, middle).length() < 4); // no jump
-        const qreal chosen = page.view->zoom();
-        page.driver.wizard().resize(1180, 800);
-        QApplication::processEvents();
-        QCOMPARE(page.view->zoom(), chosen);
-        QCOMPARE(page.zoomText(), u"%1 %"_s.arg(qRound(chosen * 100)));
-        QTest::keyClick(page.view, Qt::Key_F);
-        QCOMPARE(page.view->zoom(), before);
-    }
-
-    void zoom_stays_between_25_and_400_percent()
-    {
-        Page page(sharedAddress());
-        for (int i = 0; i < 20; ++i)
-            QTest::keyClick(page.view, Qt::Key_Plus, Qt::ControlModifier);
-        QCOMPARE(page.view->zoom(), 4.0);
-        for (int i = 0; i < 30; ++i)
-            QTest::keyClick(page.view, Qt::Key_Minus, Qt::ControlModifier);
-        QCOMPARE(page.view->zoom(), 0.25);
-    }
-
-    void wheel_with_control_zooms_at_the_pointer()
-    {
-        Page page(sharedAddress());
-        page.view->setZoom(2);
-        QApplication::processEvents();
-        const QPoint at = page.view->viewport()->rect().center() + QPoint(60, -40);
-        QTest::mouseMove(page.view->viewport(), at);
-        const QPointF under = page.view->mapToScene(at);
-        page.wheel(1, Qt::ControlModifier, at);
-        QVERIFY(page.view->zoom() > 2);
-        QVERIFY(QLineF(page.view->mapToScene(at), under).length() < 2);
-        const qreal zoom = page.view->zoom();
-        page.wheel(-1, Qt::NoModifier, at);
-        QCOMPARE(page.view->zoom(), zoom);
     }
 
     void palette_change_repaints_the_whole_diagram()
@@ -353,64 +202,55 @@ private slots:
                  qPrintable(QString::number(bright)));
     }
 
-    void table_lists_the_same_boxes_as_the_diagram_data()
+    void every_card_is_reached_by_arrow_keys_and_scrolled_into_view_data()
     {
         QTest::addColumn<int>("count");
-        for (const int count : {0, 1, 7, 40, 200})
+        for (const int count : {2, 7, 40, 200})
             QTest::addRow("%d nodes", count) << count;
     }
-    void table_lists_the_same_boxes_as_the_diagram()
+    void every_card_is_reached_by_arrow_keys_and_scrolled_into_view()
     {
         QFETCH(int, count);
-        Page page(planOf(count));
-        QStringList drawn;
-        for (const DiagramBox &box : page.boxes().boxes())
-            drawn.append(box.toolTip.section(u'\n', 0, 0));
-        QStringList rows;
-        const QAbstractItemModel *model = page.table->model();
-        for (int i = 0; i < model->rowCount(); ++i) {
-            const QModelIndex group = model->index(i, 0);
-            for (int j = 0; j < model->rowCount(group); ++j)
-                rows.append(model->index(j, 0, group).data().toString());
+        DiagramView view;
+        view.setDiagram(layoutTopology(planOf(count), nullptr, {}));
+        view.resize(780, 420);
+        view.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&view));
+        QStringList reached{view.cards().first().id};
+        for (qsizetype i = 0; i < reached.size(); ++i) {
+            for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Right, Qt::Key_Up, Qt::Key_Down}) {
+                view.selectCard(reached[i]);
+                QTest::keyClick(&view, key);
+                const QString id = view.selectedCard().id;
+                QVERIFY2(view.viewport()->rect().contains(view.cardRect(id)), qPrintable(id));
+                if (!reached.contains(id))
+                    reached.append(id);
+            }
         }
-        drawn.sort();
-        rows.sort();
-        QCOMPARE(rows, drawn);
-        QVERIFY(rows.size() > count);
+        QCOMPARE(reached.size(), view.cards().size());
     }
 
-    void table_model_is_consistent()
+    void screen_reader_gets_each_card_with_its_state()
     {
-        TopologyTableView table;
-        const QAbstractItemModelTester tester(table.model());
-        const ClusterPlan plan = sharedAddress();
-        const auto rows = [](const ClusterPlan &p) {
-            return topologyTable(p, nullptr, topologyState(p, {}));
-        };
-        table.setRows(rows(plan));
-        table.selectBox(u"node:receiver2"_s);
-        const QPersistentModelIndex kept = table.currentIndex();
-        ClusterPlan changed = plan;
-        changed.nodes[1].ip = u"192.0.2.99"_s;
-        table.setRows(rows(changed));
-        QVERIFY(kept.isValid());
-        QCOMPARE(kept.sibling(kept.row(), TopologyTableView::Address).data().toString(),
-                 u"192.0.2.99"_s);
-        changed.nodes.removeFirst();
-        table.setRows(rows(changed));
-        table.selectBox(u"node:receiver1"_s);
-        QVERIFY(table.selectedBox().isEmpty());
-        table.setRows({});
-        QCOMPARE(table.model()->rowCount(), 0);
+        Page page(sharedAddress());
+        const QAccessibleInterface *list = QAccessible::queryAccessibleInterface(page.view);
+        QCOMPARE(list->childCount(), 11);
+        QAccessibleInterface *card = list->child(1);
+        QCOMPARE(card->text(QAccessible::Name), u"receiver2, Error"_s);
+        QVERIFY(card->text(QAccessible::Description).startsWith("192.0.2.205. Receiver. "_L1));
+        QCOMPARE(list->childAt(card->rect().center().x(), card->rect().center().y()), card);
+        card->actionInterface()->doAction(QAccessibleActionInterface::setFocusAction());
+        QCOMPARE(page.view->selectedCard().id, u"node:receiver2"_s);
+        QVERIFY(card->state().selected);
     }
 
     void removed_node_is_no_longer_selected()
     {
         Page page(sharedAddress());
-        page.boxes().selectBox(u"node:receiver2"_s);
+        page.view->selectCard(u"node:receiver2"_s);
         page.driver.session().update(u"remove"_s, [](ClusterPlan &p) { p.nodes.removeAt(1); });
-        QVERIFY(page.boxes().selectedBox().isEmpty());
-        QCOMPARE(page.text(u"topologySelectionName"_s), u"Nothing selected"_s);
+        QVERIFY(page.view->selectedCard().id.isEmpty());
+        QCOMPARE(page.text(u"topologySelectionName"_s), u"Details"_s);
     }
 
     void export_writes_the_file_data()

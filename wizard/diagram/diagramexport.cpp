@@ -2,7 +2,6 @@
 
 #include "diagram/diagrampainter.h"
 #include "export/report.h"
-#include "topology/slidelayout.h"
 #include "topology/topologylayout.h"
 #include "topology/topologysvg.h"
 
@@ -15,8 +14,9 @@ namespace das {
 
 namespace {
 
-constexpr int kPixelsPerUnit = 2;   ///< sharp on screens with twice the pixels
-constexpr int kDotsPerMetre = 7559; ///< 192 dots an inch: the picture is as large as the page
+// At 192 dots per inch the picture has the size of the page, and is sharp on high-density screens.
+constexpr int kPixelsPerUnit = 2;
+constexpr int kDotsPerMetre = 7559;
 
 TopologyDiagram drawingOf(const DiagramSheet &sheet)
 {
@@ -28,31 +28,6 @@ SvgTitle titleOfSheet(const DiagramSheet &sheet)
     SvgTitle title = svgTitle(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
     title.origin = sheet.origin;
     return title;
-}
-
-QByteArray png(const QSizeF &size, const std::function<void(QPainter &)> &paint)
-{
-    QImage image((size * kPixelsPerUnit).toSize(), QImage::Format_RGB32);
-    image.setDotsPerMeterX(kDotsPerMetre);
-    image.setDotsPerMeterY(kDotsPerMetre);
-    image.fill(Qt::white);
-    QPainter painter(&image);
-    painter.scale(kPixelsPerUnit, kPixelsPerUnit);
-    paint(painter);
-    painter.end();
-    QBuffer buffer;
-    buffer.open(QIODevice::WriteOnly);
-    image.save(&buffer, "PNG");
-    return buffer.data();
-}
-
-QByteArray slidePng(const DiagramSheet &sheet)
-{
-    const TopologyDiagram slide =
-        layoutSlide(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
-    return png(slide.bounds.size(), [&](QPainter &painter) {
-        DiagramPainter(painter, {.font = sheet.font}).diagram(slide);
-    });
 }
 
 /// Paints title and drawing in the light colours, in units of kDiagramPageSize.
@@ -68,6 +43,22 @@ void paintSheet(QPainter &painter, const DiagramSheet &sheet)
     draw.diagram(diagram);
 }
 
+QByteArray sheetAsPng(const DiagramSheet &sheet)
+{
+    QImage image((kDiagramPageSize * kPixelsPerUnit).toSize(), QImage::Format_RGB32);
+    image.setDotsPerMeterX(kDotsPerMetre);
+    image.setDotsPerMeterY(kDotsPerMetre);
+    image.fill(Qt::white);
+    QPainter painter(&image);
+    painter.scale(kPixelsPerUnit, kPixelsPerUnit);
+    paintSheet(painter, sheet);
+    painter.end();
+    QBuffer buffer;
+    buffer.open(QIODevice::WriteOnly);
+    image.save(&buffer, "PNG");
+    return buffer.data();
+}
+
 } // namespace
 
 QString suffixOf(ExportFormat format)
@@ -76,7 +67,6 @@ QString suffixOf(ExportFormat format)
     case ExportFormat::Svg:
         return u"svg"_s;
     case ExportFormat::Png:
-    case ExportFormat::Slide:
         return u"png"_s;
     case ExportFormat::HtmlReport:
         break;
@@ -90,9 +80,7 @@ QByteArray exported(ExportFormat format, const DiagramSheet &sheet)
     case ExportFormat::Svg:
         return topologySvg(drawingOf(sheet), titleOfSheet(sheet));
     case ExportFormat::Png:
-        return png(kDiagramPageSize, [&sheet](QPainter &painter) { paintSheet(painter, sheet); });
-    case ExportFormat::Slide:
-        return slidePng(sheet);
+        return sheetAsPng(sheet);
     case ExportFormat::HtmlReport:
         break;
     }

@@ -7,22 +7,22 @@
 
 namespace das {
 
-enum class ExportFormat : quint8 { Svg, Png, Slide, HtmlReport };
+enum class ExportFormat : quint8 { Svg, Png, HtmlReport };
 
-/// "svg", "png" or "html".
+/// Returns "svg", "png" or "html".
 QString suffixOf(ExportFormat format);
 
-/// What every export shows: values only, so that a worker thread can write it.
+/// The content of an export. It holds only values, so that a worker thread can write it.
 struct DiagramSheet {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
-    ReportNotes notes; ///< of these the drawings show the name and the state
+    ReportNotes notes; ///< SVG and PNG use only the name and the state.
     QFont font;
-    QString origin = {}; ///< as in SvgTitle
+    QString origin = {}; ///< See SvgTitle::origin.
 };
 
-/// The sheet as a file of that format. SVG and PNG are the same bytes for the same sheet. A report
-/// reads what was written into the homes: not for the GUI thread.
+/// Returns the content of the exported file. The same sheet gives the same SVG and PNG. A report
+/// reads the backups in the installation folders, so do not call this on the GUI thread.
 QByteArray exported(ExportFormat format, const DiagramSheet &sheet);
 
 } // namespace das

@@ -2,10 +2,10 @@
 
 #include "look/appstyle.h"
 #include "look/icons.h"
+#include "topology/primitives.h"
 
 #include <QFontMetricsF>
 #include <QPainter>
-#include <QPainterPath>
 #include <QPalette>
 #include <QSvgRenderer>
 
@@ -24,8 +24,8 @@ Rgb rgbOf(const QPalette &palette, QPalette::ColorRole role)
 
 QFont fontOf(const DiagramText &text, QFont font)
 {
-    // Pixels, since points would be multiplied by the resolution of the device; unhinted, since
-    // hinted letters change their width with the zoom.
+    // A size in points would depend on the resolution of the device, and hinted letters would
+    // change their width with the scale.
     font.setPixelSize(qRound(text.style.pixelSize));
     font.setWeight(text.style.bold ? QFont::DemiBold : QFont::Normal);
     font.setHintingPreference(QFont::PreferNoHinting);
@@ -48,12 +48,21 @@ DiagramPainter::DiagramPainter(QPainter &painter, DiagramLook look)
                            QPainter::SmoothPixmapTransform);
 }
 
-void DiagramPainter::diagram(const TopologyDiagram &diagram)
+void DiagramPainter::diagram(const TopologyDiagram &diagram, const QString &selectedId,
+                             const QColor &highlight)
 {
-    for (const DiagramBox &each : diagram.boxes)
+    for (const DiagramBox &each : diagram.boxes) {
         box(each);
-    for (const DiagramLine &each : diagram.lines)
-        line(each);
+        if (each.id != selectedId)
+            continue;
+        constexpr qreal kRing = 2.4;
+        m_painter.setPen(QPen(highlight, kRing));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawRoundedRect(each.rect.adjusted(-kRing, -kRing, kRing, kRing),
+                                  each.radius + kRing, each.radius + kRing);
+    }
+    for (const DiagramArrow &each : diagram.arrows)
+        arrow(each);
     for (const DiagramText &each : diagram.texts)
         text(each);
     for (const DiagramIcon &each : diagram.icons)
@@ -70,50 +79,23 @@ void DiagramPainter::box(const DiagramBox &box)
     const QPen edge =
         box.edge == ColourRole::None ? QPen(Qt::NoPen) : QPen(colour(box.edge), box.edgeWidth);
     m_painter.setBrush(colour(box.fill));
-    m_painter.setPen(box.stripe.isEmpty() ? edge : QPen(Qt::NoPen));
-    m_painter.drawRoundedRect(box.rect, box.radius, box.radius);
-    if (box.stripe.isEmpty())
-        return;
-    stripe(box);
-    m_painter.setBrush(Qt::NoBrush);
     m_painter.setPen(edge);
     m_painter.drawRoundedRect(box.rect, box.radius, box.radius);
 }
 
-/// Bands along the left edge, rounded as the box is.
-void DiagramPainter::stripe(const DiagramBox &box)
+void DiagramPainter::arrow(const DiagramArrow &arrow)
 {
-    QPainterPath outline;
-    outline.addRoundedRect(box.rect, box.radius, box.radius);
-    const qreal height = box.rect.height() / static_cast<qreal>(box.stripe.size());
-    for (qsizetype i = 0; i < box.stripe.size(); ++i) {
-        QPainterPath band;
-        band.addRect(box.rect.left(), box.rect.top() + height * static_cast<qreal>(i), kStripeWidth,
-                     height);
-        m_painter.fillPath(outline.intersected(band), colour(box.stripe[i]));
-    }
-}
-
-void DiagramPainter::line(const DiagramLine &line)
-{
-    QPen pen(colour(line.colour), line.width);
-    pen.setCapStyle(Qt::FlatCap);
-    if (line.dashed)
-        pen.setDashPattern({6 / line.width, 3 / line.width});
-    m_painter.setPen(pen);
-    m_painter.drawPolyline(line.points.constData(), static_cast<int>(line.points.size()));
+    m_painter.setPen(QPen(colour(arrow.colour), arrow.width));
+    m_painter.drawLine(arrow.start, arrow.shaftEnd());
     m_painter.setPen(Qt::NoPen);
-    m_painter.setBrush(colour(line.colour));
-    for (const QPointF dot : line.dots)
-        m_painter.drawEllipse(dot, kDotRadius, kDotRadius);
+    m_painter.setBrush(colour(arrow.colour));
+    m_painter.drawConvexPolygon(arrow.head.data(), static_cast<int>(arrow.head.size()));
 }
 
 void DiagramPainter::text(const DiagramText &text)
 {
     if (text.text.isEmpty())
         return;
-    if (!text.patch.isNull())
-        m_painter.fillRect(text.patch, colour(ColourRole::Canvas));
     const QFont font = fontOf(text, m_look.font);
     QPointF at = text.baseline;
     if (text.anchor != TextAnchor::Left) {
@@ -132,13 +114,18 @@ void DiagramPainter::icon(const DiagramIcon &icon)
         QSvgRenderer(iconSvg(icon.name, colour(icon.colour), sign)).render(&m_painter, icon.rect);
         return;
     }
-    // As many pixels as the icon takes at this zoom.
-    const QSizeF size = m_painter.worldTransform().mapRect(icon.rect).size();
-    const QPixmap pixmap =
-        iconPixmap(icon.name, colour(icon.colour), sign,
-                   QSize(std::max(1, qRound(size.width())), std::max(1, qRound(size.height()))),
-                   m_painter.device()->devicePixelRatioF());
-    m_painter.drawPixmap(icon.rect, pixmap, QRectF(pixmap.rect()));
+    // The icon is placed on whole pixels, because a scaled pixmap would be blurred.
+    const QRectF mapped = m_painter.worldTransform().mapRect(icon.rect);
+    const int side = std::max(1, qRound(mapped.width()));
+    const QPointF half(side / 2.0, side / 2.0);
+    m_painter.save();
+    m_painter.setWorldTransform({});
+    m_painter.translate((mapped.center() - half).toPoint() + half);
+    if (icon.name == markIcon(Mark::Busy))
+        m_painter.rotate(m_look.spinnerAngle);
+    m_painter.drawPixmap(-half, iconPixmap(icon.name, colour(icon.colour), sign, {side, side},
+                                           m_painter.device()->devicePixelRatioF()));
+    m_painter.restore();
 }
 
 } // namespace das

@@ -10,34 +10,32 @@ class QPalette;
 
 namespace das {
 
-/// Colours and font in which a drawing is painted; those of paper unless said otherwise.
+/// The colours and the font of a drawing. The defaults are those of an export.
 struct DiagramLook {
     DiagramPalette palette = kLightPalette;
-    QColor highlight = {}; ///< edge of the selected box
-    QFont font;            ///< its family; sizes are the drawing's
-    /// Icons are cached pictures in the size of the screen, for the GUI thread only; else they are
-    /// vectors, which stay sharp on paper.
+    QFont font; ///< Only the family is used; the drawing has its own sizes.
+    /// True to paint icons from the pixmap cache, which only the GUI thread may use.
     bool isOnScreen = false;
+    int spinnerAngle = 0; ///< The rotation of the icon "running", in degrees.
 };
 
-/// The colours of a desktop palette.
 DiagramPalette diagramPalette(const QPalette &palette);
 
-/// Paints the primitives of a drawing, in the drawing's units.
+/// Paints the shapes of a drawing, in the drawing's units.
 class DiagramPainter {
 public:
     DiagramPainter(QPainter &painter, DiagramLook look);
 
-    void box(const DiagramBox &box);
-    void line(const DiagramLine &line);
+    /// Paints all shapes, and a ring in the colour `highlight` around the card `selectedId`.
+    void diagram(const TopologyDiagram &diagram, const QString &selectedId = {},
+                 const QColor &highlight = {});
     void text(const DiagramText &text);
-    void icon(const DiagramIcon &icon);
-    /// Everything, in the order in which it is to be painted.
-    void diagram(const TopologyDiagram &diagram);
 
 private:
     QColor colour(ColourRole role) const;
-    void stripe(const DiagramBox &box);
+    void box(const DiagramBox &box);
+    void arrow(const DiagramArrow &arrow);
+    void icon(const DiagramIcon &icon);
 
     QPainter &m_painter;
     DiagramLook m_look;

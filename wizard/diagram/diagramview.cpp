@@ -1,225 +1,271 @@
 #include "diagram/diagramview.h"
 
-#include "diagram/diagramscene.h"
-#include "support/literals.h"
+#include "diagram/accessiblediagram.h"
+#include "diagram/diagrampainter.h"
+#include "topology/primitives.h"
+#include "widgets/controls.h"
+#include "widgets/stateicon.h"
 
-#include <QApplication>
+#include <QAccessible>
 #include <QFontInfo>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QWheelEvent>
+#include <QScrollBar>
+#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 namespace das {
 
 namespace {
 
-constexpr qreal kFontPixels = 13; ///< of the drawing's units
-constexpr qreal kMargin = 16;
-constexpr qreal kLeastZoom = 0.25;
-constexpr qreal kMaxZoom = 4;
-constexpr qreal kMaxFit = 2;
-constexpr qreal kZoomStep = 1.25;
-constexpr qreal kWheelNotch = 120;
-constexpr int kFocusFrame = 2;
+constexpr qreal kDiagramFontPixels = 13;
+constexpr int kDiagramMargin = 12;
+// The limits of the scale, where 1 makes a card's name as large as the text of the window.
+constexpr qreal kSmallestScale = 0.62;
+constexpr qreal kLargestScale = 1.5;
+
+/// Returns the gap between two cards in the direction of an arrow key. It is negative if `to` does
+/// not lie in that direction.
+qreal gapInDirection(const QRectF &from, const QRectF &to, int arrowKey)
+{
+    switch (arrowKey) {
+    case Qt::Key_Left:
+        return from.left() - to.right();
+    case Qt::Key_Right:
+        return to.left() - from.right();
+    case Qt::Key_Up:
+        return from.top() - to.bottom();
+    default:
+        return to.top() - from.bottom();
+    }
+}
+
+/// Returns the ID of the nearest card in the direction of an arrow key, or that of `from` if there
+/// is none. Cards in the same row or column are preferred.
+QString neighbourOfCard(const QList<DiagramBox> &cards, const DiagramBox &from, int arrowKey)
+{
+    constexpr qreal kSidewaysWeight = 3;
+    const bool isHorizontal = arrowKey == Qt::Key_Left || arrowKey == Qt::Key_Right;
+    QString nearest = from.id;
+    qreal leastCost = std::numeric_limits<qreal>::max();
+    for (const DiagramBox &card : cards) {
+        const qreal gap = gapInDirection(from.rect, card.rect, arrowKey);
+        const QPointF offset = card.rect.center() - from.rect.center();
+        const qreal cost = gap + kSidewaysWeight * std::abs(isHorizontal ? offset.y() : offset.x());
+        if (gap >= 0 && cost < leastCost) {
+            leastCost = cost;
+            nearest = card.id;
+        }
+    }
+    return nearest;
+}
+
+void scrollToRange(QScrollBar &bar, int first, int last)
+{
+    if (first < kDiagramMargin)
+        bar.setValue(bar.value() + first - kDiagramMargin);
+    else if (last > bar.pageStep() - kDiagramMargin)
+        bar.setValue(bar.value() + last - bar.pageStep() + kDiagramMargin);
+}
 
 } // namespace
 
-DiagramView::DiagramView(QWidget *parent) : QGraphicsView(parent), m_scene(new DiagramScene(this))
+DiagramView::DiagramView(QWidget *parent) : QAbstractScrollArea(parent)
 {
-    setScene(m_scene);
-    setViewportUpdateMode(FullViewportUpdate);
-    viewport()->setMouseTracking(true); // the wheel zooms where the pointer was seen last
+    QAccessible::installFactory(createAccessibleDiagram);
     setAccessibleName(tr("Drawing of the cluster"));
-    connect(m_scene, &DiagramScene::selectedBoxChanged, this, &DiagramView::describe);
-    applyLook();
-    fit();
+    setAccessibleDescription(tr("Use the arrow keys to select a node or a service."));
+    setFrameShape(NoFrame);
+    setLayoutDirection(Qt::LeftToRight);
+    viewport()->setBackgroundRole(QPalette::Window);
 }
 
 void DiagramView::setDiagram(const TopologyDiagram &diagram)
 {
-    m_description = diagram.description;
-    m_scene->setDiagram(diagram);
-    m_scene->setSceneRect(diagram.bounds.adjusted(-kMargin, -kMargin, kMargin, kMargin));
-    describe();
-    if (m_isFit)
-        applyFit();
+    m_diagram = diagram;
+    const QList<DiagramBox> previousCards = std::exchange(m_cards, diagram.boxes);
+    m_cards.removeIf([](const DiagramBox &box) { return box.kind != BoxKind::Card; });
+    updateScale();
+    notifyScreenReader(previousCards);
+    selectCard(m_selectedId);
 }
 
-void DiagramView::setZoom(qreal zoom)
+qsizetype DiagramView::indexOfCard(const QString &id) const
 {
-    m_isFit = false;
-    setDragMode(ScrollHandDrag);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-    setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-    applyZoom(std::clamp(zoom, kLeastZoom, kMaxZoom));
+    const auto found = std::ranges::find(m_cards, id, &DiagramBox::id);
+    return found == m_cards.end() ? -1 : found - m_cards.begin();
 }
 
-void DiagramView::zoomIn()
+QRect DiagramView::cardRect(const QString &id) const
 {
-    setZoom(m_zoom * kZoomStep);
+    return transform().mapRect(card(id).rect).toRect();
 }
 
-void DiagramView::zoomOut()
+void DiagramView::selectCard(const QString &id)
 {
-    setZoom(m_zoom / kZoomStep);
+    const QString existingId = card(id).id;
+    if (std::exchange(m_selectedId, existingId) == existingId)
+        return;
+    scrollToSelection();
+    viewport()->update();
+    notifyFocusedCard();
+    emit selectionChanged();
 }
 
-void DiagramView::fit()
+bool DiagramView::viewportEvent(QEvent *event)
 {
-    m_isFit = true;
-    setDragMode(NoDrag); // all is in sight
-    // Bars that come and go would change the room, and with it the zoom.
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    applyFit();
+    if (event->type() != QEvent::ToolTip)
+        return QAbstractScrollArea::viewportEvent(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const QString text = cardAt(help->pos()).toolTip();
+    QToolTip::showText(help->globalPos(), text.isEmpty() ? text : Qt::convertFromPlainText(text),
+                       viewport());
+    return true;
 }
 
-void DiagramView::showBox(const QString &id)
+void DiagramView::paintEvent(QPaintEvent * /*event*/)
 {
-    m_scene->selectBox(id);
-    if (!m_isFit && !id.isEmpty())
-        ensureVisible(m_scene->boxRect(id));
+    QPainter painter(viewport());
+    const DiagramBox selected = selectedCard();
+    paintCard(painter, *this, viewport()->rect(), palette().color(QPalette::Active, QPalette::Base),
+              hasFocus() && selected.id.isEmpty());
+    painter.setTransform(transform());
+    const bool isBusy =
+        std::ranges::count(m_diagram.icons, markIcon(Mark::Busy), &DiagramIcon::name) > 0;
+    DiagramPainter(painter,
+                   {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0})
+        .diagram(m_diagram, selected.id, palette().color(QPalette::Active, QPalette::Highlight));
 }
 
-void DiagramView::resizeEvent(QResizeEvent *event)
+void DiagramView::resizeEvent(QResizeEvent * /*event*/)
 {
-    QGraphicsView::resizeEvent(event);
-    if (m_isFit)
-        applyFit();
+    updateScale();
 }
 
 void DiagramView::changeEvent(QEvent *event)
 {
-    QGraphicsView::changeEvent(event);
-    const bool isFont = event->type() == QEvent::FontChange;
-    if (isFont || event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange)
-        applyLook();
-    if (isFont && m_isFit)
-        applyFit();
-    else if (isFont)
-        applyZoom(m_zoom);
+    QAbstractScrollArea::changeEvent(event);
+    if (event->type() == QEvent::FontChange)
+        updateScale();
 }
 
-void DiagramView::wheelEvent(QWheelEvent *event)
+void DiagramView::focusInEvent(QFocusEvent * /*event*/)
 {
-    if (!event->modifiers().testFlag(Qt::ControlModifier)) {
-        QGraphicsView::wheelEvent(event);
-        return;
-    }
-    setTransformationAnchor(AnchorUnderMouse);
-    setZoom(m_zoom * std::pow(kZoomStep, event->angleDelta().y() / kWheelNotch));
-    setTransformationAnchor(AnchorViewCenter);
-    event->accept();
+    viewport()->update();
+    // Qt reports the focus of the view after this event, so the card has to follow it.
+    QMetaObject::invokeMethod(this, &DiagramView::notifyFocusedCard, Qt::QueuedConnection);
+}
+
+void DiagramView::focusOutEvent(QFocusEvent * /*event*/)
+{
+    viewport()->update();
+}
+
+void DiagramView::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() == Qt::LeftButton)
+        selectCard(cardAt(event->position()).id);
+}
+
+void DiagramView::mouseDoubleClickEvent(QMouseEvent *event)
+{
+    mousePressEvent(event);
+    if (event->button() == Qt::LeftButton && !m_selectedId.isEmpty())
+        emit selectionActivated();
 }
 
 void DiagramView::keyPressEvent(QKeyEvent *event)
 {
-    // Not the base class: it would scroll with the arrows.
-    event->setAccepted(handleKey(*event));
+    const int key = event->key();
+    const bool hasSelection = !m_selectedId.isEmpty();
+    if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier))
+        event->ignore();
+    else if (key >= Qt::Key_Left && key <= Qt::Key_Down)
+        selectCard(hasSelection ? neighbourOfCard(m_cards, selectedCard(), key)
+                                : m_cards.value(0).id);
+    else if (hasSelection && (key == Qt::Key_Return || key == Qt::Key_Enter))
+        emit selectionActivated();
+    else if (hasSelection && key == Qt::Key_Escape)
+        selectCard({});
+    else
+        QAbstractScrollArea::keyPressEvent(event);
 }
 
-void DiagramView::drawForeground(QPainter *painter, const QRectF & /*rect*/)
+/// Returns the mapping from the units of the drawing to the viewport.
+QTransform DiagramView::transform() const
 {
-    if (!hasFocus() || !m_scene->selectedBox().isEmpty())
-        return;
-    painter->save();
-    painter->resetTransform();
-    painter->setRenderHint(QPainter::Antialiasing, false);
-    painter->setPen(Qt::NoPen);
-    const QRect room = viewport()->rect();
-    const QRegion frame = QRegion(room) - QRegion(room.adjusted(kFocusFrame, kFocusFrame,
-                                                                -kFocusFrame, -kFocusFrame));
-    painter->setClipRegion(frame);
-    painter->fillRect(room, palette().color(QPalette::Active, QPalette::Highlight));
-    painter->restore();
+    // The middle of a scroll bar's range shows the middle of the drawing.
+    const auto offset = [](const QScrollBar *bar) { return bar->maximum() / 2.0 - bar->value(); };
+    const QPointF origin = QRectF(viewport()->rect()).center() +
+                           QPointF(offset(horizontalScrollBar()), offset(verticalScrollBar())) -
+                           m_diagram.bounds.center() * m_scale;
+    return {m_scale, 0, 0, m_scale, std::round(origin.x()), std::round(origin.y())};
 }
 
-bool DiagramView::handleKey(const QKeyEvent &event)
+DiagramBox DiagramView::cardAt(QPointF position) const
 {
-    if (event.key() >= Qt::Key_Left && event.key() <= Qt::Key_Down)
-        return handleArrow(event);
-    const bool hasControl = event.modifiers().testFlag(Qt::ControlModifier);
-    const QString selected = m_scene->selectedBox();
-    switch (event.key()) {
-    case Qt::Key_Return:
-    case Qt::Key_Enter:
-        if (!selected.isEmpty())
-            emit m_scene->boxActivated(selected);
-        return true;
-    case Qt::Key_Escape:
-        m_scene->selectBox({});
-        return !selected.isEmpty();
-    case Qt::Key_Plus:
-    case Qt::Key_Equal:
-        if (hasControl)
-            zoomIn();
-        return hasControl;
-    case Qt::Key_Minus:
-        if (hasControl)
-            zoomOut();
-        return hasControl;
-    case Qt::Key_F:
-        if (event.modifiers() != Qt::NoModifier)
-            return false;
-        fit();
-        return true;
-    default:
-        return false;
-    }
+    const QPointF point = transform().inverted().map(position);
+    const auto found = std::ranges::find_if(
+        m_cards, [point](const DiagramBox &card) { return card.rect.contains(point); });
+    return m_cards.value(found - m_cards.begin());
 }
 
-bool DiagramView::handleArrow(const QKeyEvent &event)
+void DiagramView::updateScale()
 {
-    if (event.modifiers() & (Qt::ControlModifier | Qt::AltModifier))
-        return false;
-    m_scene->selectNeighbour(static_cast<Qt::Key>(event.key()));
-    showBox(m_scene->selectedBox());
-    return true;
-}
+    const QSizeF drawing = m_diagram.bounds.size().expandedTo({1, 1});
+    const QSize margins(2 * kDiagramMargin, 2 * kDiagramMargin);
+    // The scale ignores the scroll bars, which would otherwise appear and disappear in turn.
+    const QSizeF room = maximumViewportSize() - margins;
+    const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontPixels;
+    m_scale = std::clamp(std::min(room.width() / drawing.width(), room.height() / drawing.height()),
+                         kSmallestScale * unit, kLargestScale * unit);
 
-void DiagramView::applyLook()
-{
-    m_scene->setLook({diagramPalette(palette()),
-                      palette().color(QPalette::Active, QPalette::Highlight), QApplication::font(),
-                      true});
+    const QSize needed = (drawing * m_scale).toSize() + margins;
+    const bool fits = needed.boundedTo(maximumViewportSize()) == needed;
+    const QSize shown = fits ? needed : viewport()->size();
+    const auto setRange = [](QScrollBar *bar, int length, int page) {
+        bar->setRange(0, std::max(0, length - page));
+        bar->setPageStep(page);
+        bar->setSingleStep(2 * kDiagramMargin);
+    };
+    setRange(horizontalScrollBar(), needed.width(), shown.width());
+    setRange(verticalScrollBar(), needed.height(), shown.height());
     viewport()->update();
 }
 
-void DiagramView::applyFit()
+void DiagramView::scrollToSelection()
 {
-    // Not fitInView(): it leaves a margin of its own.
-    const QSizeF drawing = m_scene->sceneRect().size();
-    const QSizeF room = viewport()->size();
-    if (drawing.isEmpty() || room.isEmpty())
+    if (m_selectedId.isEmpty())
         return;
-    const qreal scale = std::min(room.width() / drawing.width(), room.height() / drawing.height());
-    applyZoom(std::min(kMaxFit, scale / unit()));
-    centerOn(m_scene->sceneRect().center()); // where zooming in begins
+    const QRect rect = cardRect(m_selectedId);
+    scrollToRange(*horizontalScrollBar(), rect.left(), rect.right());
+    scrollToRange(*verticalScrollBar(), rect.top(), rect.bottom());
 }
 
-void DiagramView::applyZoom(qreal zoom)
+/// Reports the cards whose name or state has changed.
+void DiagramView::notifyScreenReader(const QList<DiagramBox> &previousCards)
 {
-    m_zoom = zoom;
-    const qreal scale = zoom * unit();
-    setTransform(QTransform::fromScale(scale, scale));
-    emit zoomChanged();
+    if (!QAccessible::isActive())
+        return;
+    for (qsizetype i = 0; i < std::min(m_cards.size(), previousCards.size()); ++i) {
+        if (m_cards[i].label == previousCards[i].label)
+            continue;
+        QAccessibleEvent event(this, QAccessible::NameChanged);
+        event.setChild(static_cast<int>(i));
+        QAccessible::updateAccessibility(&event);
+    }
 }
 
-qreal DiagramView::unit() const
+void DiagramView::notifyFocusedCard()
 {
-    return QFontInfo(font()).pixelSize() / kFontPixels;
-}
-
-void DiagramView::describe()
-{
-    QStringList parts{m_description};
-    if (const QString id = m_scene->selectedBox(); !id.isEmpty())
-        parts.prepend(tr("Selected: %1.").arg(m_scene->boxToolTip(id).replace(u'\n', ", "_L1)));
-    parts.append(tr("The Table tab shows the same data in rows."));
-    setAccessibleDescription(parts.join(u' '));
+    if (!QAccessible::isActive() || !hasFocus() || m_selectedId.isEmpty())
+        return;
+    QAccessibleEvent event(this, QAccessible::Focus);
+    event.setChild(static_cast<int>(indexOfCard(m_selectedId)));
+    QAccessible::updateAccessibility(&event);
 }
 
 } // namespace das

@@ -2,55 +2,63 @@
 
 #include "topology/topologydiagram.h"
 
-#include <QGraphicsView>
+#include <QAbstractScrollArea>
 
 namespace das {
 
-class DiagramScene;
-
-/// The drawing of the cluster. It fits the window until the user zooms.
-class DiagramView : public QGraphicsView {
+/// Shows the drawing of a cluster, scaled to fit. It scrolls only if the text would otherwise be
+/// too small to read. One card can be selected with the mouse or the arrow keys, and screen readers
+/// get the cards as the items of a list.
+class DiagramView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
     explicit DiagramView(QWidget *parent = nullptr);
 
+    /// Replaces the drawing. The selection is kept if the new drawing has a card with that ID.
     void setDiagram(const TopologyDiagram &diagram);
-    DiagramScene &boxes() const { return *m_scene; }
+    const TopologyDiagram &diagram() const { return m_diagram; }
+    /// Returns the cards of the nodes and services, in reading order.
+    const QList<DiagramBox> &cards() const { return m_cards; }
+    /// Returns the card with the ID `id`, or a box with an empty ID if there is none.
+    DiagramBox card(const QString &id) const { return m_cards.value(indexOfCard(id)); }
+    /// Returns the position of a card in cards(), or -1.
+    qsizetype indexOfCard(const QString &id) const;
+    /// Returns the rectangle of a card in the coordinates of the viewport.
+    QRect cardRect(const QString &id) const;
 
-    bool isFit() const { return m_isFit; }
-    /// 1: letters of the drawing are as large as those of the window.
-    qreal zoom() const { return m_zoom; }
-    void setZoom(qreal zoom);
-    void zoomIn();
-    void zoomOut();
-    void fit();
-    /// Selects it and scrolls to it.
-    void showBox(const QString &id);
+    DiagramBox selectedCard() const { return card(m_selectedId); }
+    /// Selects a card and scrolls to it. An unknown ID clears the selection.
+    void selectCard(const QString &id);
 
 signals:
-    void zoomChanged();
+    void selectionChanged();
+    /// Emitted when the user double-clicks the selected card or presses Enter.
+    void selectionActivated();
 
 protected:
+    bool viewportEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void wheelEvent(QWheelEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
+    void focusOutEvent(QFocusEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseDoubleClickEvent(QMouseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
-    void drawForeground(QPainter *painter, const QRectF &rect) override;
 
 private:
-    bool handleKey(const QKeyEvent &event);
-    bool handleArrow(const QKeyEvent &event);
-    void applyLook();
-    void applyFit();
-    void applyZoom(qreal zoom);
-    qreal unit() const;
-    void describe();
+    QTransform transform() const;
+    DiagramBox cardAt(QPointF position) const;
+    void updateScale();
+    void scrollToSelection();
+    void notifyScreenReader(const QList<DiagramBox> &previousCards);
+    void notifyFocusedCard();
 
-    DiagramScene *m_scene;
-    QString m_description;
-    qreal m_zoom = 1;
-    bool m_isFit = true;
+    TopologyDiagram m_diagram;
+    QList<DiagramBox> m_cards;
+    QString m_selectedId;
+    qreal m_scale = 1;
 };
 
 } // namespace das

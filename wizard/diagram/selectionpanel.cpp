@@ -63,19 +63,19 @@ void SelectionPanel::showNothing()
 {
     for (QWidget *part : QWidgetList{m_icon, m_issue, m_fix, m_goTo})
         part->hide();
-    m_name->setText(tr("Nothing selected"));
-    m_ports->setText(tr("Select a box to see its values. Press Enter to edit them."));
+    m_name->setText(tr("Details"));
+    m_ports->setText(tr("Select a node or a service to see its issues and ports."));
 }
 
-void SelectionPanel::showBox(const TopologyRow &row, const QString &ports, const QString &goToText,
+void SelectionPanel::showBox(const QString &title, const QString &details, const QString &goToText,
                              const std::optional<Issue> &issue)
 {
     m_icon->setVisible(issue.has_value());
     m_issue->setVisible(issue.has_value());
     m_fix->setVisible(issue && issue->fix.apply);
     m_goTo->show();
-    m_name->setText(row.address.isEmpty() ? row.name : row.name + u"   "_s + row.address);
-    m_ports->setText(ports);
+    m_name->setText(title);
+    m_ports->setText(details);
     m_goTo->setText(goToText);
     if (!issue)
         return;

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "plan/issue.h"
-#include "topology/topologytable.h"
 #include "widgets/panel.h"
 
 #include <optional>
@@ -13,16 +12,15 @@ namespace das {
 class ElidedLabel;
 class StateIcon;
 
-/// The selected box, its issue, its effective ports and the ways on; three lines high at all
-/// times, so that nothing jumps.
+/// Shows the selected node or service with its worst issue and its ports. The panel always has the
+/// same height, so that the drawing above it does not move.
 class SelectionPanel : public Panel {
     Q_OBJECT
 
 public:
     explicit SelectionPanel(QWidget *parent = nullptr);
 
-    /// `ports`: and what else there is to say, in sentences. `goToText`: "&Go to node".
-    void showBox(const TopologyRow &row, const QString &ports, const QString &goToText,
+    void showBox(const QString &title, const QString &details, const QString &goToText,
                  const std::optional<Issue> &issue);
     void showNothing();
 

@@ -49,18 +49,6 @@ private:
     QStringList m_pendingAnnouncements;
 };
 
-/// The accessibility interface for a widget that paints all its content and exposes no children.
-class ChildlessAccessibleWidget : public QAccessibleWidget {
-public:
-    explicit ChildlessAccessibleWidget(QWidget *widget)
-        : QAccessibleWidget(widget, QAccessible::Canvas)
-    {
-    }
-
-    int childCount() const override { return 0; }
-    QAccessibleInterface *child(int /*index*/) const override { return nullptr; }
-};
-
 QAccessibleInterface *createAccessibleInterface(const QString &className, QObject *object)
 {
     auto *widget = qobject_cast<QWidget *>(object);
@@ -72,8 +60,6 @@ QAccessibleInterface *createAccessibleInterface(const QString &className, QObjec
     // not handle hidden scroll bars safely.
     if (className == "QScrollArea"_L1)
         return new QAccessibleWidget(widget);
-    if (className == "QGraphicsView"_L1)
-        return new ChildlessAccessibleWidget(widget);
     return nullptr;
 }
 

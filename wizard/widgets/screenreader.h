@@ -6,7 +6,7 @@ class QWidget;
 
 namespace das {
 
-/// Replaces Qt 6.4's accessibility interfaces for widgets such as QScrollArea and QGraphicsView.
+/// Replaces Qt 6.4's accessibility interface for QScrollArea, and enables announce().
 /// Call it before the first window is shown.
 void installAccessibilityWorkarounds();
 

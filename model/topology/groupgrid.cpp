@@ -1,0 +1,116 @@
+#include "topology/groupgrid.h"
+
+#include "support/text.h"
+#include "topology/primitives.h"
+#include "topology/textmeasure.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qreal kGroupPadding = 10;
+constexpr qreal kGroupTitleHeight = 32;
+constexpr qreal kPairNoteHeight = 22;
+constexpr qreal kGroupTitleSize = 13;
+constexpr TextStyle kGroupCaptionStyle{11, false, ColourRole::Secondary};
+
+/// Joins the two cards of a pair, of which `first` is the left one, and explains the pair.
+void addFailover(TopologyDiagram &diagram, const QString &groupId, const QRectF &first, qreal gap)
+{
+    const qreal y = first.center().y();
+    const qreal right = first.right() + gap;
+    addArrow(diagram, u"pair:forth"_s, {first.right(), y - 7, right, y - 7});
+    addArrow(diagram, u"pair:back"_s, {right, y + 7, first.right(), y + 7});
+    addText(diagram, groupId, Text::tr("If the active node fails, the standby node takes over."),
+            {{first.right() + gap / 2, first.bottom() + (kPairNoteHeight + kGroupPadding) / 2},
+             2 * first.width() + gap,
+             TextAnchor::Middle},
+            kGroupCaptionStyle);
+}
+
+} // namespace
+
+GroupGrid::GroupGrid(const CardGroup &group, qsizetype maxColumns)
+    : m_group(&group),
+      m_cardSize(cardSize(group.cards, group.style)),
+      m_columns(group.isPair ? 2 : std::max<qsizetype>(1, std::min(maxColumns, group.cards.size())))
+{
+    // The cards of a pair have room for two badges.
+    if (group.isPair)
+        m_cardSize.setWidth(std::max<qreal>(m_cardSize.width(), 186));
+}
+
+GroupGrid GroupGrid::band(const CardGroup &group, qreal titleWidth, qreal width)
+{
+    const GroupGrid single(group, 1);
+    const qreal gap = single.gap().width();
+    const qreal room = width - titleWidth - 2 * kGroupPadding + gap;
+    GroupGrid grid(group, static_cast<qsizetype>(room / (single.m_cardSize.width() + gap)));
+    grid.m_sideTitleWidth = titleWidth;
+    return grid;
+}
+
+QSizeF GroupGrid::size() const
+{
+    if (isEmpty())
+        return {0, 0};
+    const qsizetype rows = (m_group->cards.size() + m_columns - 1) / m_columns;
+    const QSizeF step = m_cardSize + gap();
+    const QSizeF cards =
+        QSizeF(step.width() * qreal(m_columns), step.height() * qreal(rows)) - gap();
+    const qreal titleWidth = textWidth(m_group->title, kGroupTitleSize, true) +
+                             textWidth(m_group->caption, kGroupCaptionStyle.pixelSize) +
+                             kGroupPadding;
+    return cards.expandedTo({m_sideTitleWidth > 0 ? 0 : titleWidth, 0}).grownBy(margins());
+}
+
+void GroupGrid::draw(TopologyDiagram &diagram, const QRectF &rect) const
+{
+    if (isEmpty())
+        return;
+    diagram.boxes.append({m_group->boxId, BoxKind::Group, rect, 10, m_group->fill});
+    drawTitle(diagram, rect);
+    const QRectF area = rect.marginsRemoved(margins());
+    QRectF first(area.topLeft(), m_cardSize);
+    if (m_sideTitleWidth == 0)
+        first.setWidth((area.width() + gap().width()) / qreal(m_columns) - gap().width());
+    const QSizeF step = first.size() + gap();
+    for (qsizetype i = 0; i < m_group->cards.size(); ++i) {
+        const qsizetype row = i / m_columns;
+        addCard(diagram, m_group->cards[i], m_group->style,
+                first.translated(step.width() * qreal(i % m_columns), step.height() * qreal(row)));
+    }
+    if (m_group->isPair)
+        addFailover(diagram, m_group->boxId, first, gap().width());
+}
+
+QSizeF GroupGrid::gap() const
+{
+    if (m_group->style == CardStyle::Compact)
+        return {5, 5};
+    return {m_group->isPair ? 44.0 : 8.0, 14};
+}
+
+QMarginsF GroupGrid::margins() const
+{
+    if (m_sideTitleWidth > 0)
+        return {m_sideTitleWidth + kGroupPadding, kGroupPadding + 4, kGroupPadding, kGroupPadding};
+    // A caption must stay clear of the badges on the first row of cards.
+    return {kGroupPadding, kGroupTitleHeight + (m_group->isPair ? 4 : 0), kGroupPadding,
+            kGroupPadding + (m_group->isPair ? kPairNoteHeight : 0)};
+}
+
+void GroupGrid::drawTitle(TopologyDiagram &diagram, const QRectF &rect) const
+{
+    const bool isBand = m_sideTitleWidth > 0;
+    const qreal y = isBand ? rect.center().y() : rect.top() + kGroupTitleHeight / 2;
+    const qreal width = (isBand ? m_sideTitleWidth : rect.width()) - 2 * kGroupPadding;
+    addText(diagram, m_group->boxId, m_group->title, {{rect.left() + kGroupPadding + 2, y}, width},
+            {kGroupTitleSize, true, m_group->titleColour});
+    addText(diagram, m_group->boxId, m_group->caption,
+            {{rect.right() - kGroupPadding - 2, y}, width, TextAnchor::Right}, kGroupCaptionStyle);
+}
+
+} // namespace das

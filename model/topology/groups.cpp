@@ -1,0 +1,162 @@
+#include "topology/groups.h"
+
+#include "profile/ports.h"
+#include "support/text.h"
+#include "topology/services.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qsizetype kMostNodesWithFullCards = 12;
+constexpr Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+
+QString rolesText(Roles roles)
+{
+    if (roles == kAllRoles)
+        return Text::tr("All roles");
+    QStringList names;
+    if (roles.testFlag(Role::Receiver))
+        names.append(Text::tr("Receiver"));
+    if (roles.testFlag(Role::Indexer))
+        names.append(Text::tr("Indexer"));
+    if (roles.testFlag(Role::Analyzer))
+        names.append(Text::tr("Analyzer"));
+    if (roles.testFlag(Role::Dashboard))
+        names.append(Text::tr("Dashboard"));
+    return names.join(", "_L1);
+}
+
+CardGroup &groupForRoles(ClusterGroups &groups, Roles roles)
+{
+    if (roles.testFlag(Role::Receiver))
+        return groups.receivers;
+    if (roles.testFlag(Role::Analyzer))
+        return groups.analyzers;
+    if (roles.testFlag(Role::Indexer))
+        return groups.indexers;
+    return roles.testFlag(Role::Dashboard) ? groups.dashboards : groups.nodesWithoutRole;
+}
+
+int portNumberById(const QList<EffectivePort> &ports, QLatin1StringView id)
+{
+    const auto port = std::ranges::find(ports, id, &EffectivePort::id);
+    return port == ports.end() ? 0 : port->number;
+}
+
+/// Returns the address on a node's card. The port is added if `httpsPort` is not 0.
+QString cardAddress(const NodePlan &node, int httpsPort)
+{
+    if (node.ip.isEmpty())
+        return Text::tr("No address");
+    if (httpsPort == 0)
+        return node.ip;
+    const QString host = node.ip.contains(u':') ? u'[' + node.ip + u']' : node.ip;
+    return host + u':' + QString::number(httpsPort);
+}
+
+void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductProfile *profile,
+                  const TopologyState &state)
+{
+    const QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
+    const QStringList boxIds = nodeBoxIds(plan);
+    const bool doOffsetsDiffer = std::ranges::any_of(plan.nodes, [&plan](const NodePlan &node) {
+        return node.portOffset != plan.nodes.first().portOffset;
+    });
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const NodePlan &node = plan.nodes[i];
+        CardGroup &group = groupForRoles(groups, node.roles);
+        const int thrift = portNumberById(ports[i], "thrift"_L1);
+        const int https = portNumberById(ports[i], "https"_L1);
+        group.thriftPort = group.cards.isEmpty() || group.thriftPort == thrift ? thrift : 0;
+        group.httpsPort = group.cards.isEmpty() || group.httpsPort == https ? https : 0;
+        group.roles |= node.roles;
+        if (plan.nodes.size() > kMostNodesWithFullCards)
+            group.style = CardStyle::Compact;
+        group.cards.append({.boxId = boxIds[i],
+                            .where = u"nodes/%1"_s.arg(i),
+                            .icon = u"server"_s,
+                            .name = node.id.isEmpty() ? Text::tr("(no name)") : node.id,
+                            .address = cardAddress(node, doOffsetsDiffer ? https : 0),
+                            .roles = rolesText(node.roles),
+                            .showsRoles = rolesAsList(node.roles).size() > 1,
+                            .state = state.element(boxIds[i])});
+    }
+}
+
+/// Gives the receivers' group a title of its own if each of its nodes has all roles.
+void nameAllInOneGroup(CardGroup &group, const ClusterPlan &plan)
+{
+    const auto hasAllRoles = [](const NodePlan &node) { return node.roles == kAllRoles; };
+    if (!std::ranges::all_of(plan.nodesWith(Role::Receiver), hasAllRoles))
+        return;
+    group.isPair = group.cards.size() == 2 && group.style == CardStyle::Full;
+    group.title = group.isPair ? Text::tr("High-availability pair") : Text::tr("All roles");
+    if (group.isPair)
+        group.caption = Text::tr("Both nodes have all roles");
+    for (Card &card : group.cards)
+        card.showsRoles = false;
+}
+
+/// Returns the result of the ZooKeeper tests, or an empty string if no server was tested.
+QString quorumCaption(const ClusterPlan &plan, const TopologyState &state)
+{
+    int tested = 0;
+    int responding = 0;
+    for (const QString &host : plan.eventStore.zookeeperQuorum) {
+        const ElementState server = state.element(quorumKey(host));
+        tested += server.mark >= Mark::Passed ? 1 : 0;
+        responding += server.mark >= Mark::Passed && server.reachable ? 1 : 0;
+    }
+    if (tested == 0)
+        return {};
+    return Text::tr("ZooKeeper: %1 of %2 responded")
+        .arg(QString::number(responding), QString::number(plan.eventStore.zookeeperQuorum.size()));
+}
+
+void addServiceCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductProfile *profile,
+                     const TopologyState &state)
+{
+    const QString storeBox = eventStoreBox(plan);
+    for (const TopologyService &service : topologyServices(plan, profile, state)) {
+        Card card{.boxId = service.boxId,
+                  .where = service.where,
+                  .icon = service.icon,
+                  .name = service.title,
+                  .address = service.host.isEmpty() ? Text::tr("No address") : service.host,
+                  .state = state.element(service.boxId)};
+        if (!service.detail.isEmpty())
+            card.state.badges.append({service.detail});
+        const bool storesEvents = service.boxId == storeBox || service.boxId == kHdfsBox;
+        (storesEvents ? groups.eventStore : groups.sharedServices).cards.append(card);
+    }
+    if (plan.eventStore.kind == EventStoreKind::HBase)
+        groups.eventStore.caption = quorumCaption(plan, state);
+}
+
+} // namespace
+
+ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profile,
+                            const TopologyState &state)
+{
+    ClusterGroups groups{
+        .receivers = {u"group:receivers"_s, ColourRole::ReceiverGroup, ColourRole::Receiver,
+                      Text::tr("Receivers")},
+        .analyzers = {u"group:analyzers"_s, ColourRole::AnalyzerGroup, ColourRole::Analyzer,
+                      Text::tr("Analyzers")},
+        .indexers = {u"group:indexers"_s, ColourRole::IndexerGroup, ColourRole::Indexer,
+                     Text::tr("Indexers")},
+        .dashboards = {u"group:dashboards"_s, ColourRole::DashboardGroup, ColourRole::Dashboard,
+                       Text::tr("Dashboard")},
+        .nodesWithoutRole = {.boxId = u"group:no-role"_s, .title = Text::tr("No role")},
+        .eventStore = {.boxId = u"group:event-store"_s, .title = Text::tr("Event store")},
+        .sharedServices = {.boxId = u"group:shared"_s, .title = Text::tr("Used by all nodes")}};
+    addNodeCards(groups, plan, profile, state);
+    nameAllInOneGroup(groups.receivers, plan);
+    addServiceCards(groups, plan, profile, state);
+    return groups;
+}
+
+} // namespace das

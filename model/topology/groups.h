@@ -1,0 +1,44 @@
+#pragma once
+
+/// \file
+/// Sorts the nodes and services of a plan into the groups of the drawing. topologylayout.h arranges
+/// the groups and connects them.
+
+#include "profile/productprofile.h"
+#include "topology/cards.h"
+
+namespace das {
+
+/// Cards that are drawn on one background, under one title. A group without cards is not drawn.
+struct CardGroup {
+    QString boxId;
+    ColourRole fill = ColourRole::NeutralGroup;
+    ColourRole titleColour = ColourRole::Text;
+    QString title = {};
+    QString caption = {}; ///< A short remark opposite the title.
+    QList<Card> cards = {};
+    CardStyle style = CardStyle::Full;
+    Roles roles = {}; ///< The roles that at least one node of the group has.
+    /// True for the two nodes of a high-availability pair that have all roles.
+    bool isPair = false;
+    /// The ports on which the nodes receive events and serve the dashboard, or 0 if they differ.
+    int thriftPort = 0;
+    int httpsPort = 0;
+};
+
+/// Each node is in exactly one group: the first of these four for which it has the role.
+struct ClusterGroups {
+    CardGroup receivers;
+    CardGroup analyzers;
+    CardGroup indexers;
+    CardGroup dashboards;
+    CardGroup nodesWithoutRole;
+    CardGroup eventStore;
+    CardGroup sharedServices; ///< The other database servers, and Subversion.
+};
+
+/// Returns the groups of `plan`. `profile` is nullptr if the product is not supported.
+ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profile,
+                            const TopologyState &state);
+
+} // namespace das

@@ -1,0 +1,219 @@
+#include "diagram/plandrawing.h"
+
+#include "connections/connectionrows.h"
+#include "connections/connectionstatus.h"
+#include "diagram/diagramtoolbar.h"
+#include "diagram/diagramview.h"
+#include "diagram/selectionpanel.h"
+#include "page/planpage.h"
+#include "plan/databases.h"
+#include "probe/probestate.h"
+#include "profile/ports.h"
+#include "support/fileio.h"
+#include "topology/portsummary.h"
+#include "topology/topologylayout.h"
+#include "widgets/controls.h"
+
+#include <QApplication>
+#include <QFileInfo>
+#include <QFutureWatcher>
+#include <QLocale>
+#include <QVBoxLayout>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+namespace das {
+
+PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
+    : m_session(session),
+      m_page(page),
+      m_tests(ConnectionTests::of(session)),
+      m_tools(new DiagramToolBar),
+      m_view(new DiagramView),
+      m_panel(new SelectionPanel)
+{
+    m_view->setObjectName(u"topologyView"_s);
+    auto *column = newLayout<QVBoxLayout>(this, 1.0 / 3);
+    column->addWidget(m_tools);
+    column->addWidget(m_view, 1);
+    column->addWidget(m_panel);
+    connect(m_view, &DiagramView::selectionChanged, this, &PlanDrawing::showSelection);
+    connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToSelection);
+    connect(m_panel, &SelectionPanel::goToFieldRequested, this, &PlanDrawing::goToSelection);
+    connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelection);
+    connect(m_tools, &DiagramToolBar::testAllRequested, this, &PlanDrawing::testOrStop);
+    connect(m_tools, &DiagramToolBar::exportRequested, this, &PlanDrawing::exportTo);
+    connect(&m_tests, &ConnectionTests::changed, this, [this] {
+        if (m_page.isVisible())
+            reload();
+    });
+}
+
+void PlanDrawing::reload()
+{
+    const ClusterPlan &plan = m_session.plan();
+    m_state = applyProbeReports(topologyState(plan, m_session.issues()), plan, m_tests.reports());
+    m_services = topologyServices(plan, m_session.profile(), m_state);
+    m_view->setDiagram(layoutTopology(plan, m_session.profile(), m_state));
+    showSelection();
+    showTests();
+}
+
+void PlanDrawing::testConnections()
+{
+    const QStringList missing = m_tests.missingPasswordNames();
+    m_tests.start();
+    const bool isAsked = m_tests.counts().runningCount == 0 && !missing.isEmpty();
+    if (isAsked) // Nothing can be tested without a password.
+        emit m_page.goToFieldRequested(planKeyForPassword(missing.first()));
+}
+
+void PlanDrawing::focusTestButton()
+{
+    m_tools->focusTestAll();
+}
+
+void PlanDrawing::testOrStop()
+{
+    if (m_tests.counts().runningCount > 0)
+        m_tests.stop();
+    else
+        testConnections();
+}
+
+void PlanDrawing::showTests()
+{
+    const ConnectionTestCounts counts = m_tests.counts();
+    m_tools->showTests(counts.runningCount > 0, counts.targetCount > 0, testsText(counts));
+}
+
+QString PlanDrawing::testsText(const ConnectionTestCounts &counts) const
+{
+    QString text = progressText(counts, counts.targetCount - counts.runningCount,
+                                counts.targetCount, tr("Nothing was changed."));
+    if (const auto services = static_cast<int>(m_services.size());
+        text.isEmpty() && counts.notPassedCount > services)
+        return tr("%1 to %2")
+            .arg(tr("%n connections", nullptr, counts.notPassedCount),
+                 tr("%n services", nullptr, services));
+    const QString left =
+        serviceTitlesForPasswords(m_session.plan(), m_tests.missingPasswordNames());
+    if (counts.runningCount == 0 && counts.lastTestEndedAt.isValid() && !left.isEmpty())
+        text = tr("%1 Password missing: %2.").arg(text, left);
+    return text;
+}
+
+void PlanDrawing::showSelection()
+{
+    const ClusterPlan &plan = m_session.plan();
+    const QString id = m_view->selectedCard().id;
+    const std::optional<Issue> tested = testIssueOfSelection();
+    const QString advice = tested && !tested->detail.isEmpty() ? tested->detail + u". "_s : u""_s;
+    const auto service = std::ranges::find(m_services, id, &TopologyService::boxId);
+    if (const qsizetype index = nodeBoxIds(plan).indexOf(id); index >= 0) {
+        const NodePlan &node = plan.nodes[index];
+        const ProductProfile *profile = m_session.profile();
+        const QList<EffectivePort> ports =
+            profile == nullptr ? QList<EffectivePort>() : effectivePorts(*profile, plan, node);
+        m_panel->showBox(node.id + u"   "_s + node.ip, advice + portSummary(ports, node),
+                         tr("&Go to node"), issueOfSelection());
+    } else if (service != m_services.end()) {
+        m_panel->showBox(service->title + u"   "_s + service->host,
+                         advice + tr("%1, used by all nodes.").arg(service->link),
+                         tr("&Go to service"), issueOfSelection());
+    } else {
+        m_panel->showNothing();
+    }
+}
+
+void PlanDrawing::goToSelection()
+{
+    const std::optional<Issue> issue = issueOfSelection();
+    emit m_page.goToFieldRequested(issue ? issue->where : m_view->selectedCard().where);
+}
+
+void PlanDrawing::fixSelection()
+{
+    m_view->setFocus(); // The button disappears together with the issue.
+    if (const std::optional<Issue> issue = issueOfSelection())
+        m_session.applyFix(*issue);
+}
+
+/// Returns the worst issue of the selected card. An issue of the plan is preferred to an equally
+/// severe result of a connection test.
+std::optional<Issue> PlanDrawing::issueOfSelection() const
+{
+    const QString id = m_view->selectedCard().id;
+    std::optional<Issue> tested = testIssueOfSelection();
+    for (const Issue &issue : m_session.issues()) {
+        if (boxOfKey(issue.where, m_session.plan()) == id)
+            return tested && tested->severity > issue.severity ? tested : issue;
+    }
+    return tested;
+}
+
+/// Returns the worst connection test of the selected card if it has failed or warned.
+std::optional<Issue> PlanDrawing::testIssueOfSelection() const
+{
+    const QString id = m_view->selectedCard().id;
+    QList<ProbeReport> reports = m_tests.reports();
+    reports.removeIf([this, &id](const ProbeReport &report) {
+        const QString element = diagramElementId(report, m_session.plan());
+        return (element.startsWith(quorumKey({})) ? QString(kHBaseBox) : element) != id;
+    });
+    const ProbeReport *worst = worstReport(reports);
+    if (worst == nullptr ||
+        (worst->status != ProbeStatus::Failed && worst->status != ProbeStatus::Warned))
+        return std::nullopt;
+    Issue issue;
+    issue.id = worst->probe;
+    issue.severity = worst->status == ProbeStatus::Failed ? Severity::Error : Severity::Warning;
+    issue.where = worst->where;
+    issue.message = worst->summary;
+    issue.detail = worst->hint;
+    return issue;
+}
+
+DiagramSheet PlanDrawing::sheet() const
+{
+    const auto now = [](const QLocale &locale) {
+        return locale.toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
+    };
+    const ReportNotes notes{m_session.name(), now(QLocale::c()), {}, m_state};
+    const QString origin = tr("Made by %1 %2, %3")
+                               .arg(QApplication::applicationDisplayName(),
+                                    QApplication::applicationVersion(), now(QLocale()));
+    return {m_session.plan(), m_session.profile(), notes, QApplication::font(), origin};
+}
+
+void PlanDrawing::exportTo(ExportFormat format)
+{
+    const bool isReport = format == ExportFormat::HtmlReport;
+    const QString suffix = suffixOf(format);
+    const auto write = [this, format, content = sheet()](const QString &path) {
+        writeExport(format, content, path);
+    };
+    m_page.dialogs().saveFile(isReport ? tr("Export report") : tr("Export drawing"),
+                              tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix), u"drawings"_s,
+                              m_session.name() + u'.' + suffix, write);
+}
+
+void PlanDrawing::writeExport(ExportFormat format, const DiagramSheet &content, const QString &path)
+{
+    const QString name = QFileInfo(path).fileName();
+    m_tools->showProgress(tr("Exporting"), true);
+    auto *watcher = new QFutureWatcher<Result<>>(this);
+    connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, name] {
+        watcher->deleteLater();
+        const Result<> result = watcher->result();
+        m_tools->showProgress(result ? tr("Exported as %1").arg(name) : QString(), false);
+        if (!result)
+            m_page.dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
+    });
+    watcher->setFuture(QtConcurrent::run([format, content, path] {
+        return writeFile(path, exported(format, content), kPublicFileMode);
+    }));
+}
+
+} // namespace das

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "connections/connectiontests.h"
+#include "diagram/diagramexport.h"
+#include "topology/services.h"
+
+#include <QWidget>
+
+namespace das {
+
+class DiagramToolBar;
+class DiagramView;
+class PlanPage;
+class SelectionPanel;
+
+/// Shows the drawing of the plan with its issues and the results of the connection tests. It has
+/// the buttons "Test all" and "Export", and a panel for the selected node or service.
+class PlanDrawing : public QWidget {
+    Q_OBJECT
+
+public:
+    /// The widget opens its dialogs and goes to fields through `page`, which contains it.
+    PlanDrawing(PlanSession &session, PlanPage &page);
+
+    /// Draws the session's current plan. Call it from PlanPage::load().
+    void reload();
+    /// Tests all connections of the plan.
+    void testConnections();
+    void focusTestButton();
+
+private:
+    void testOrStop();
+    void showTests();
+    QString testsText(const ConnectionTestCounts &counts) const;
+
+    void showSelection();
+    void goToSelection();
+    void fixSelection();
+    std::optional<Issue> issueOfSelection() const;
+    std::optional<Issue> testIssueOfSelection() const;
+
+    DiagramSheet sheet() const;
+    /// Asks for a file name, and then calls writeExport().
+    void exportTo(ExportFormat format);
+    /// Writes the file in a worker thread, and shows the progress in the tool bar.
+    void writeExport(ExportFormat format, const DiagramSheet &content, const QString &path);
+
+    PlanSession &m_session;
+    PlanPage &m_page;
+    ConnectionTests &m_tests;
+    DiagramToolBar *m_tools;
+    DiagramView *m_view;
+    SelectionPanel *m_panel;
+    TopologyState m_state;
+    QList<TopologyService> m_services;
+};
+
+} // namespace das
