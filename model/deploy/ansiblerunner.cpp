@@ -7,10 +7,11 @@
 #include "support/shellquote.h"
 #include "support/text.h"
 
+#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QProcess>
+#include <QScopeGuard>
 #include <QStandardPaths>
 
 #include <yaml-cpp/yaml.h>
@@ -23,6 +24,11 @@ namespace das {
 namespace {
 
 constexpr int kPollIntervalMs = 200;
+constexpr int kExitTimeoutMs = 5000;
+/// ansible-playbook needs all its playbooks at its start. After the last one, it is started again.
+constexpr qsizetype kWavesPerProcess = 32;
+/// das_progress.py prints this line when a wave has ended and the process waits for the next one.
+constexpr QByteArrayView kReadyLine = "ready\n";
 
 QString stepHostName(qsizetype index)
 {
@@ -77,6 +83,7 @@ void addInventoryHost(YAML::Emitter &yaml, const SshConnection &connection, cons
 Result<> writeWaveFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
                         const QString &folder)
 {
+    QDir().mkpath(folder); // If this fails, writeFile() reports the reason.
     YAML::Emitter yaml;
     yaml << YAML::BeginMap << YAML::Key << "all" << YAML::Value << YAML::BeginMap << YAML::Key
          << "hosts" << YAML::Value << YAML::BeginMap;
@@ -91,24 +98,17 @@ Result<> writeWaveFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
         addInventoryHost(yaml, connection, ssh.access(), *stepFile);
     }
     yaml << YAML::EndMap << YAML::EndMap << YAML::EndMap;
-    return writeFile(folder + u"/inventory.yml"_s, yaml.c_str(), kPrivateFileMode)
-        .and_then([&folder] { return writeAnsibleEngine(folder); });
+    return writeFile(folder + u"/inventory.yml"_s, yaml.c_str(), kPrivateFileMode);
 }
 
-void startAnsible(QProcess &process, const QString &program, const SshSession &ssh,
-                  const QString &folder)
+QHash<QString, QJsonObject> eventsByHost(const QByteArray &output)
 {
-    QProcessEnvironment environment = ssh.environment();
-    environment.insert(u"ANSIBLE_CONFIG"_s, folder + u"/ansible.cfg"_s);
-    environment.insert(u"ANSIBLE_STDOUT_CALLBACK"_s, u"das_progress"_s);
-    environment.insert(u"ANSIBLE_LOCAL_TEMP"_s, folder + u"/tmp"_s);
-    environment.insert(u"ANSIBLE_NOCOLOR"_s, u"1"_s);
-    environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s); // Ansible refuses other encodings.
-    process.setProcessEnvironment(environment);
-    process.setWorkingDirectory(folder);
-    // Ctrl-C must not end Ansible and ssh in the middle of a step.
-    process.setChildProcessModifier([] { ::setsid(); });
-    process.start(program, {u"--inventory=inventory.yml"_s, u"step.yml"_s}, QIODevice::ReadOnly);
+    QHash<QString, QJsonObject> events;
+    for (const QByteArray &line : output.split('\n')) {
+        const QJsonObject event = QJsonDocument::fromJson(line).object();
+        events.insert(event["host"_L1].toString(), event);
+    }
+    return events;
 }
 
 NodeOutput outputOfEvent(const QJsonObject &event, const SshAccess &access)
@@ -139,42 +139,91 @@ Result<QString> findAnsible()
     return program;
 }
 
-Result<QList<NodeOutput>> runWithAnsible(const QList<AnsibleStep> &steps, const SshSession &ssh,
-                                         const CancelCheck &mustAbort)
+AnsibleRunner::AnsibleRunner(const SshSession &ssh)
+    : m_ssh(ssh),
+      m_folder(ssh.folder().filePath(u"ansible"_s))
 {
-    const QTemporaryDir folder(ssh.folder().filePath(u"wave-XXXXXX"_s));
-    if (!folder.isValid())
-        return fail(folder.errorString(), ssh.folder().path());
-    const Result<QString> program = writeWaveFiles(steps, ssh, folder.path()).and_then(findAnsible);
-    if (!program)
-        return tl::unexpected(program.error());
-    QProcess process;
-    startAnsible(process, *program, ssh, folder.path());
-    if (!process.waitForStarted())
-        return fail(process.errorString(), *program);
+}
+
+AnsibleRunner::~AnsibleRunner()
+{
+    m_process.closeWriteChannel();
+    if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(kExitTimeoutMs))
+        killProcess();
+}
+
+Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
+                                             const CancelCheck &mustAbort)
+{
+    // The files of a wave contain passwords, so they exist only while it runs.
+    QDir waveFolder(m_folder + u"/wave"_s);
+    const auto removeWaveFiles = qScopeGuard([&waveFolder] { waveFolder.removeRecursively(); });
+    const Result<> started =
+        writeWaveFiles(steps, m_ssh, waveFolder.path()).and_then([this] { return startWave(); });
+    if (!started)
+        return tl::unexpected(started.error());
+    QByteArray output;
     bool isAborted = false;
-    while (!process.waitForFinished(kPollIntervalMs) && process.state() != QProcess::NotRunning) {
-        isAborted = mustAbort();
-        if (isAborted)
-            ::kill(-static_cast<pid_t>(process.processId()), SIGKILL);
+    while (m_process.state() != QProcess::NotRunning && !output.endsWith(kReadyLine)) {
+        if (!m_process.waitForReadyRead(kPollIntervalMs) && mustAbort()) {
+            isAborted = true;
+            killProcess();
+        }
+        output += m_process.readAllStandardOutput();
     }
-    QHash<QString, QJsonObject> events;
-    for (const QByteArray &line : process.readAllStandardOutput().split('\n')) {
-        const QJsonObject event = QJsonDocument::fromJson(line).object();
-        events.insert(event["host"_L1].toString(), event);
-    }
+    const QHash<QString, QJsonObject> events = eventsByHost(output);
     QList<NodeOutput> outputs;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (events.contains(stepHostName(i)))
-            outputs.append(outputOfEvent(events[stepHostName(i)], ssh.access()));
+            outputs.append(outputOfEvent(events[stepHostName(i)], m_ssh.access()));
         else if (isAborted)
             outputs.append({.failure = NodeFailure{
                                 Text::tr("Its step was not awaited, and may still be running"),
                                 Text::tr("Run the same command again to continue"), true}});
         else
-            return fail(ansibleErrorOf(process), *program);
+            return fail(ansibleErrorOf(m_process), m_process.program());
     }
     return outputs;
+}
+
+Result<> AnsibleRunner::startWave()
+{
+    // Without an event loop, only waiting notices that the process has ended since the last wave.
+    if (m_process.state() == QProcess::NotRunning || m_process.waitForFinished(0))
+        return writeAnsibleEngine(m_folder)
+            .and_then(findAnsible)
+            .and_then([this](const QString &program) { return startProcess(program); });
+    m_process.readAllStandardError(); // Discards the warnings of earlier waves.
+    m_process.write("\n");
+    return {};
+}
+
+Result<> AnsibleRunner::startProcess(const QString &program)
+{
+    QProcessEnvironment environment = m_ssh.environment();
+    environment.insert(u"ANSIBLE_CONFIG"_s, m_folder + u"/ansible.cfg"_s);
+    environment.insert(u"ANSIBLE_STDOUT_CALLBACK"_s, u"das_progress"_s);
+    environment.insert(u"ANSIBLE_LOCAL_TEMP"_s, m_folder + u"/tmp"_s);
+    environment.insert(u"ANSIBLE_NOCOLOR"_s, u"1"_s);
+    environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s); // Ansible refuses other encodings.
+    m_process.setProcessEnvironment(environment);
+    m_process.setWorkingDirectory(m_folder);
+    // Ctrl-C must not end Ansible and ssh in the middle of a step.
+    m_process.setChildProcessModifier([] { ::setsid(); });
+    m_process.start(program, QStringList(u"--inventory=wave/inventory.yml"_s) +
+                                 QStringList(kWavesPerProcess, u"step.yml"_s));
+    if (!m_process.waitForStarted())
+        return fail(m_process.errorString(), program);
+    return {};
+}
+
+/// Kills Ansible together with its forks and their ssh processes.
+void AnsibleRunner::killProcess()
+{
+    if (m_process.state() == QProcess::NotRunning)
+        return;
+    ::kill(-static_cast<pid_t>(m_process.processId()), SIGKILL);
+    m_process.waitForFinished();
 }
 
 } // namespace das

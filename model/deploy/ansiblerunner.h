@@ -3,6 +3,8 @@
 #include "cluster/clusterinspector.h"
 #include "export/bundle.h"
 
+#include <QProcess>
+
 namespace das {
 
 /// One command of node.sh that Ansible runs on one host.
@@ -13,12 +15,31 @@ struct AnsibleStep {
     QString pack = {}; ///< The zip of the product pack, if the host needs it.
 };
 
-/// Runs `steps` in parallel with ansible-playbook, over the connections of `ssh`. This is the only
-/// place that starts Ansible. Returns the results in the order of the steps.
-///
-/// `mustAbort` is polled while Ansible runs. If it returns true, Ansible is killed. The function
-/// fails if the files for Ansible cannot be written, or if Ansible itself reports an error.
-Result<QList<NodeOutput>> runWithAnsible(const QList<AnsibleStep> &steps, const SshSession &ssh,
-                                         const CancelCheck &mustAbort);
+/// Runs the waves of a deployment with ansible-playbook. This is the only place that starts
+/// Ansible. Its start is expensive, so the process waits for the next wave until the runner is
+/// destroyed.
+class AnsibleRunner {
+public:
+    /// Ansible uses the connections and the private folder of `ssh`, which must outlive the runner.
+    explicit AnsibleRunner(const SshSession &ssh);
+    ~AnsibleRunner();
+    Q_DISABLE_COPY_MOVE(AnsibleRunner)
+
+    /// Runs `steps` in parallel, and returns the results in the same order.
+    ///
+    /// `mustAbort` is polled while Ansible runs. If it returns true, Ansible is killed. The
+    /// function fails if the files for Ansible cannot be written, or if Ansible itself reports an
+    /// error.
+    Result<QList<NodeOutput>> run(const QList<AnsibleStep> &steps, const CancelCheck &mustAbort);
+
+private:
+    Result<> startWave();
+    Result<> startProcess(const QString &program);
+    void killProcess();
+
+    const SshSession &m_ssh;
+    QString m_folder;
+    QProcess m_process;
+};
 
 } // namespace das

@@ -20,6 +20,7 @@ struct DeploymentRun {
     HostSettings settings;
     SshSession ssh;
     ClusterInspector inspector;
+    AnsibleRunner ansible{ssh};
     RunIdentity identity;
 
     ClusterState reviewedState; ///< The state from which the schedule was made.

@@ -143,7 +143,7 @@ AnsibleStep ansibleStepOf(DeploymentRun &run, const QString &node, const ActionD
 Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleStep> &steps)
 {
     ++run.waveCount;
-    return runWithAnsible(steps, run.ssh, [&run] { return run.stopRequest() == StopRequest::Now; });
+    return run.ansible.run(steps, [&run] { return run.stopRequest() == StopRequest::Now; });
 }
 
 Result<QList<NodeOutput>> performWave(DeploymentRun &run, const Wave &wave)

@@ -37,6 +37,13 @@ esac
 exec sh -c "$command"
 )sh";
 
+/// Counts the starts of the real ansible-playbook, which follows in PATH.
+const QByteArray kCountingAnsible = R"sh(#!/bin/sh
+echo start >>"${0%/ansible-playbook}/ansible-starts"
+PATH=${PATH#*:} && program=$(command -v ansible-playbook) && PATH=${0%/ansible-playbook}:$PATH
+exec "$program" "$@"
+)sh";
+
 } // namespace
 
 /// Deploys two receivers with the real Ansible and node.sh, but without root and without a network.
@@ -100,6 +107,8 @@ private slots:
         QVERIFY(QDir(m_folder.path()).mkdir(u"bin"_s));
         createFile(u"bin/ssh"_s, kSsh);
         QCOMPARE(::chmod(qPrintable(m_folder.filePath(u"bin/ssh"_s)), 0755), 0);
+        createFile(u"bin/ansible-playbook"_s, kCountingAnsible);
+        QCOMPARE(::chmod(qPrintable(m_folder.filePath(u"bin/ansible-playbook"_s)), 0755), 0);
         createFile(u"settings.yml"_s, "{das_check_hosts: false, das_manage_hosts: false, "
                                       "das_service: false, das_free_megabytes: 1, das_timeout: 60, "
                                       "das_java_home: " +
@@ -156,6 +165,13 @@ private slots:
     {
         deployAndLoseHostAt("node.sh\" unlock --");
         QCOMPARE(m_java.runningServerCount(), 2);
+    }
+
+    void each_deployment_has_started_ansible_only_once()
+    {
+        // Three of the deployments so far have got as far as their waves, and each had several.
+        QCOMPARE(readFile(m_folder.filePath(u"bin/ansible-starts"_s)).value_or(QByteArray()),
+                 QByteArray("start\n").repeated(3));
     }
 
     void same_command_finishes_without_a_question_or_a_restart()

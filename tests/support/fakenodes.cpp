@@ -65,8 +65,8 @@ printf '%s\n' "$input" | sed "s|^das_main das_as_[a-z_]*|das_text='$here/node $2
 constexpr char kFakeNodeAnsible[] = R"py(#!/usr/bin/env python3
 import json, os, re, subprocess
 node = os.path.join(os.path.dirname(__file__), 'node')
-for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('inventory.yml').read())):
-    arguments = json.load(open(f'step{i}.json'))['arguments']
+for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('wave/inventory.yml').read())):
+    arguments = json.load(open(f'wave/step{i}.json'))['arguments']
     run = subprocess.run([node, address] + arguments, capture_output=True, text=True)
     print(json.dumps(dict(host=f'step{i}', rc=run.returncode, output=run.stdout)))
 )py";

@@ -6,10 +6,13 @@ type: stdout
 short_description: Prints the result of each host as one line of JSON
 description:
   - A line has the keys C(host), C(rc) and C(output) if node.sh has run to its end. Otherwise it has C(host) and C(error).
+  - Before each playbook but the first, it prints C(ready) and waits for a line on the standard input. If the input has ended,
+    Ansible exits. This lets one process run many waves, because starting Ansible costs more than running a wave.
 """
 
 import gc
 import json
+import sys
 
 # Ansible forks for each host. The forks need not load what is loaded here.
 import tarfile  # noqa: F401
@@ -28,6 +31,14 @@ class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = 'stdout'
     CALLBACK_NAME = 'das_progress'
+    is_first_playbook = True
+
+    def v2_playbook_on_start(self, playbook):
+        if not self.is_first_playbook:
+            print('ready', flush=True)
+            if not sys.stdin.readline():
+                sys.exit()
+        self.is_first_playbook = False
 
     def v2_playbook_on_task_start(self, task, is_conditional):
         gc.freeze()  # Otherwise the garbage collector of each fork copies all memory.
