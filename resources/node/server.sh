@@ -34,6 +34,9 @@ find_java() {
     [ ! -x "${java_home%/jre}/bin/java" ] || java_home=${java_home%/jre}
 }
 
+# A host under load can take several seconds to start the program that connects, and TCP repeats a lost request after 1, 3 and 7 s.
+connect_seconds=10
+
 # Prints the result of a TCP connection: open, refused, silent, untested if this host has no tool for it, or the system's message.
 connect() { # HOST PORT
     if [ -z "$1" ]; then
@@ -42,14 +45,14 @@ connect() { # HOST PORT
     elif command -v bash >/dev/null && command -v timeout >/dev/null; then
         # Over SSH, bash would read ~/.bashrc, which can take seconds.
         # shellcheck disable=SC2016 # The other shell expands the text.
-        connect_errors=$(timeout 3 bash --norc -c 'exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>&1)
+        connect_errors=$(timeout "$connect_seconds" bash --norc -c 'exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>&1)
     elif ! command -v nc >/dev/null; then
         echo untested
         return
     elif nc -h 2>&1 | grep -q -e '-z'; then
-        connect_errors=$(nc -v -z -w 3 "$1" "$2" 2>&1 </dev/null)
+        connect_errors=$(nc -v -z -w "$connect_seconds" "$1" "$2" 2>&1 </dev/null)
     else
-        connect_errors=$(nc -w 3 "$1" "$2" 2>&1 </dev/null >/dev/null)
+        connect_errors=$(nc -w "$connect_seconds" "$1" "$2" 2>&1 </dev/null >/dev/null)
     fi
     case $?:$connect_errors in
     0:*) echo open ;;
