@@ -164,7 +164,7 @@ QByteArray ClusterInspector::script(const QString &name)
 {
     QByteArray &cached = m_scriptCache[name];
     if (cached.isEmpty())
-        cached = script(name, m_emptyChanges.value(name));
+        cached = m_scripts.shortScriptFor(node(name), m_emptyChanges.value(name));
     return cached;
 }
 

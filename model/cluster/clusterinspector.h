@@ -55,7 +55,7 @@ public:
     QStringList commonArguments(const QString &name) const;
     /// Returns a node.sh for `name` that installs `changes`.
     QByteArray script(const QString &name, const NodeChanges &changes);
-    /// Returns a node.sh for `name` that installs nothing.
+    /// Returns a node.sh for `name` without the commands `install` and `snapshot`.
     QByteArray script(const QString &name);
 
 private:

@@ -28,6 +28,10 @@ namespace {
 const QString kScriptStart =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
+/// The parts that even the short script has.
+const QString kCommonParts =
+    u"output owner common server links hosts backups history pack check undo service job status"_s;
+
 /// A node that starts for the first time waits until one of this many earlier nodes responds.
 constexpr qsizetype kEarlierMemberCount = 3;
 
@@ -168,8 +172,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
       m_plan(plan),
       m_ports(plan, &profile),
       m_services(servicesOf(profile, plan)),
-      m_clusterVariables(productVariables(profile) + clusterVariables(profile, plan) +
-                         snapshotVariables({profile}, {}) + maskingVariables({profile}))
+      m_clusterVariables(productVariables(profile) + clusterVariables(profile, plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodes += group;
@@ -180,19 +183,34 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
                                   FileSums &sums) const
 {
     static const QString code =
-        scriptParts(u"output owner common server links hosts backups history pack secrets fill "
-                    "check install undo service job status snapshot main"_s);
+        scriptParts(kCommonParts + u" secrets fill install snapshot main"_s);
+    if (m_snapshotVariables.isEmpty())
+        m_snapshotVariables = snapshotVariables({m_profile}, {}) + maskingVariables({m_profile});
     const QString text =
-        kScriptStart + u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-        nodeVariables(node, changes) + m_clusterVariables +
+        commonText(node, changes) + m_snapshotVariables +
         flagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
         assignment(
             "bundle_files"_L1,
             fileRows(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()), sums)) +
         callTable("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                   sumsWithoutPasswords(changes.files)) +
-        linkTable(m_plan, node) + checkTables(node) + code;
+        code;
     return text.toUtf8();
+}
+
+QByteArray NodeScripts::shortScriptFor(const NodePlan &node, const NodeChanges &changes) const
+{
+    static const QString code = scriptParts(kCommonParts + u" main"_s);
+    return QString(commonText(node, changes) + code).toUtf8();
+}
+
+/// Returns the start of a script, with the variables and tables that kCommonParts need.
+QString NodeScripts::commonText(const NodePlan &node, const NodeChanges &changes) const
+{
+    return kScriptStart +
+           u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
+           nodeVariables(node, changes) + m_clusterVariables + linkTable(m_plan, node) +
+           checkTables(node);
 }
 
 QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &changes) const

@@ -26,8 +26,13 @@ public:
     /// Returns the script that installs `changes` on `node`. If `changes` has no files, the script
     /// can still run all other commands.
     QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes, FileSums &sums) const;
+    /// Returns a script without the commands `install` and `snapshot`, for a single call over SSH.
+    /// A host parses the script whenever it switches users, and this one is much shorter.
+    /// `changes` only determines the start command.
+    QByteArray shortScriptFor(const NodePlan &node, const NodeChanges &changes) const;
 
 private:
+    QString commonText(const NodePlan &node, const NodeChanges &changes) const;
     QString nodeVariables(const NodePlan &node, const NodeChanges &changes) const;
     QString checkTables(const NodePlan &node) const;
 
@@ -37,6 +42,7 @@ private:
     QList<Connection> m_services;
     QList<NodePlan> m_firstNodes; ///< The first few nodes in the start order.
     QString m_clusterVariables;
+    mutable QString m_snapshotVariables; ///< Computed when the first script needs them.
 };
 
 /// Returns a script that prints snapshots of servers of these products, as `node.sh snapshot` does.

@@ -128,6 +128,29 @@ each_listed() { # COMMAND
     done <"$backup/list"
 }
 
+# Sets `original` to the file that holds PATH as it was before the first deployment, or as somebody edited it between two. Sets
+# `current_hash`, and sets `is_deployed` to 1 if a deployment since then wrote the current content.
+find_original() { # PATH
+    wanted=$1 original='' last_written='' is_deployed=0
+    find_hash "$home/$1"
+    current_hash=$hash
+    for name in $applied; do
+        backup=$backups/$name
+        each_listed follow_revision
+    done
+    original=${original:-$home/$1}
+}
+
+follow_revision() { # BEFORE AFTER PATH
+    [ "$3" = "$wanted" ] || return 0
+    if [ "$1" != "$last_written" ]; then
+        original=$backup/files/$3
+        is_deployed=0
+    fi
+    last_written=$2
+    [ "$current_hash" != "$2" ] || is_deployed=1
+}
+
 # Puts the files of $backup in place: the new ones if SIDE is "written", the previous ones if it is "files". All files are copied
 # beside their targets and verified before the first one is renamed.
 switch_files() { # SIDE
@@ -162,7 +185,7 @@ stage_file() { # BEFORE AFTER PATH
     find_target_file "$3" && find_if_pending "$@" || return
     if [ "$is_pending" = 1 ] && [ "$2" != - ]; then
         make_folder "${staged%/*}" && copy_file "$backup/$side/$3" "$staged" || return 1
-        if [ "$(hash_of "$staged")" != "$2" ]; then
+        if ! has_hash "$staged" "$2"; then
             complain "$backup/$side/$3 is damaged"
             return 1
         fi
@@ -184,7 +207,8 @@ place_file() { # BEFORE AFTER PATH
 # Sets `is_pending` to 1 if PATH has yet to get the content NEXT, and otherwise to 0. A file that somebody has edited in the meantime
 # is left alone. That fails an installation, but not a restore.
 find_if_pending() { # CURRENT NEXT PATH
-    case $(hash_of "$home/$3") in
+    find_hash "$home/$3"
+    case $hash in
     "$2") is_pending=0 ;;
     "$1") is_pending=1 ;;
     *)

@@ -68,7 +68,7 @@ check_link() { # LINK KIND
 
 # Java takes the home directory from the list of users, not from HOME (facts: subversion, home directory).
 check_subversion() {
-    user_home=$(getent passwd "$(id -u)" 2>/dev/null | cut -d : -f 6)
+    user_home=$(getent passwd "$user" 2>/dev/null | cut -d : -f 6)
     if [ "$synchronizes" = 1 ] && [ -n "$user_home" ] && [ ! -w "$user_home" ] && [ ! -w "$user_home/.subversion" ]; then
         warned "the SVN client needs $user_home/.subversion, which $(id -un) cannot create: create it for this user"
     fi

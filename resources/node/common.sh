@@ -20,7 +20,7 @@ run_in_new_shell() ( # PREFIX FUNCTION [ARGUMENT...]
     export $shared_variables java_versions
     # shellcheck disable=SC2016,SC2086 # The new shell expands the text.
     printf '%s\n' "$das_script" | $prefix sh -c '
-        das_script=$(cat) is_library=1 become= versions=$java_versions user=$(id -u)
+        das_script=$(cat) is_library=1 become= versions=$java_versions
         eval "$das_script"
         java_versions=$versions
         "$@" </dev/null' node.sh "$@"
@@ -48,20 +48,33 @@ hash_of_input() {
     printf '%s\n' "${hash%% *}"
 }
 
-# Prints the SHA-256 hash of a file, or - if the file does not exist.
-hash_of() { # FILE
-    if [ -f "$1" ]; then
-        hash_of_input <"$1"
-    else
-        echo -
-    fi
+# Sets `hash` to the SHA-256 hash of a file, or to - if the file does not exist.
+find_hash() { # FILE
+    hash=-
+    [ ! -f "$1" ] || hash=$($hash_command <"$1")
+    hash=${hash%% *}
+}
+
+has_hash() { # FILE HASH
+    find_hash "$1"
+    [ "$hash" = "$2" ]
+}
+
+# Sets `parent` to the folder that contains PATH. Unlike dirname, this function starts no process.
+find_parent() { # PATH
+    parent=${1%"${1##*[!/]}"} # Without the slashes at the end.
+    case $parent in
+    */*) parent=${parent%/*} && parent=${parent%"${parent##*[!/]}"} && parent=${parent:-/} ;;
+    '') parent=/ ;;
+    *) parent=. ;;
+    esac
 }
 
 # Prints the nearest existing path above the path $1.
 existing_parent() {
-    parent=$(dirname -- "$1")
+    find_parent "$1"
     until [ -e "$parent" ] || [ -h "$parent" ]; do
-        parent=$(dirname -- "$parent")
+        find_parent "$parent"
     done
     printf '%s\n' "$parent"
 }
@@ -88,7 +101,7 @@ is_home_empty() {
 
 # Finds the installation folder and its owner. Sets `is_missing` if no product is unpacked there yet.
 locate_home() {
-    by_root=0 is_missing=1 become='' user=$(id -u)
+    by_root=0 is_missing=1 become=''
     if [ ! -d "$folder_argument" ]; then
         [ -x "$(existing_parent "$folder_argument")" ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
         set_home "${folder_argument%/}"

@@ -20,7 +20,7 @@ fill_file() { # MODE BEFORE AFTER PATH
     elif [ "$2" = "$3" ] && [ ! -e "$template" ]; then # The plan only needs the file to be unchanged.
         matches_snapshot "$2" "$4" || refuse_outdated_snapshot "$4"
         return
-    elif [ "$(hash_of "$template")" != "$3" ]; then
+    elif ! has_hash "$template" "$3"; then
         refuse "$template is missing, damaged or lacks its passwords: unzip the bundle again"
     elif [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"

@@ -20,11 +20,11 @@ each_target() { # COMMAND
     while IFS= read -r path; do
         if [ -n "$path" ] && each_file is_other_path; then
             find_original "$path"
-            original_hash=$(hash_of "$original")
-            case $original_hash$path in
+            find_hash "$original"
+            case $hash$path in
             -*.jar) continue ;;
             esac
-            "$target_command" - "$original_hash" "$original_hash" "$path" "$original" </dev/null || return 1
+            "$target_command" - "$hash" "$hash" "$path" "$original" </dev/null || return 1
         fi
     done <<PATHS
 $deployed_paths
@@ -32,33 +32,11 @@ PATHS
 }
 
 pass_bundle_file() { # MODE BEFORE AFTER PATH
-    "$target_command" "$@" "$backups/new/bundle/$4"
+    "$target_command" "$@" "$backups/new/bundle/$3"
 }
 
 is_other_path() { # MODE BEFORE AFTER PATH
     [ "$4" != "$path" ]
-}
-
-# Sets `original` to the file that holds PATH as it was before the first deployment, or as somebody edited it between two. Sets
-# `current_hash`, and sets `is_deployed` to 1 if a deployment since then wrote the current content.
-find_original() { # PATH
-    wanted=$1 original='' last_written='' is_deployed=0
-    current_hash=$(hash_of "$home/$1")
-    for name in $applied; do
-        backup=$backups/$name
-        each_listed follow_revision
-    done
-    original=${original:-$home/$1}
-}
-
-follow_revision() { # BEFORE AFTER PATH
-    [ "$3" = "$wanted" ] || return 0
-    if [ "$1" != "$last_written" ]; then
-        original=$backup/files/$3
-        is_deployed=0
-    fi
-    last_written=$2
-    [ "$current_hash" != "$2" ] || is_deployed=1
 }
 
 # Succeeds if the file PATH differs from the bundle's only in its passwords.
@@ -86,7 +64,7 @@ close_to_others() { # FILE
 # A file that was unzipped into the installation folder can be readable by others although it contains a password.
 close_unzipped_file() { # MODE BEFORE AFTER PATH
     case $1 in
-    *00) [ "$(hash_of "$home/$4")" != "$3" ] || close_to_others "$home/$4" ;;
+    *00) ! has_hash "$home/$4" "$3" || close_to_others "$home/$4" ;;
     esac
 }
 
@@ -133,7 +111,7 @@ verify_target() { # MODE BEFORE AFTER PATH
         [ "$is_refused" = 1 ] || object "$(explain_unwritable "$folder")"
     elif [ "$current_hash" = "$2" ]; then
         return
-    elif [ "$is_deployed" = 1 ] && [ "$(hash_of "$original")" = "$2" ]; then
+    elif [ "$is_deployed" = 1 ] && has_hash "$original" "$2"; then
         return # The last deployment started from the same original.
     elif [ "$current_hash" = - ]; then
         object "$home/$4 is missing: copy it from the product pack"
@@ -168,9 +146,10 @@ hold_file() { # FILE
 }
 
 hold_bundle_file() { # MODE BEFORE AFTER PATH
+    find_hash "$bundle/$4"
     case $3 in
     @*) object "$bundle/$4 waits for its passwords, which only the Ansible playbook fills in" ;;
-    "$(hash_of "$bundle/$4")") hold_file "$bundle/$4" ;;
+    "$hash") hold_file "$bundle/$4" ;;
     *) object "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
     esac
 }
@@ -188,9 +167,10 @@ open_bundle() {
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }
 
+# Copies the next file from file descriptor 3 into the new backup, with its hash as its name.
 receive_file() { # MODE BEFORE AFTER PATH
-    received=$new/bundle/$4
-    read -r size <&3 && mkdir -p -- "${received%/*}" && : >"$received" || return 1
+    received=$new/bundle/$3
+    read -r size <&3 && : >"$received" || return 1
     [ "$size" = 0 ] || dd bs="$size" count=1 <&3 2>/dev/null >"$received"
 }
 
@@ -211,9 +191,9 @@ prepare_file() { # MODE BEFORE AFTER PATH SOURCE
     [ "$current_hash" != "$3" ] || return 0
     saved=$new/files/$4
     written=$new/written/$4
-    mkdir -p -- "${saved%/*}" "${written%/*}" || return 1
+    [ -d "${saved%/*}" ] || mkdir -p -- "${saved%/*}" "${written%/*}" || return 1
     if [ "$current_hash" != - ]; then
-        copy_file "$home/$4" "$saved" && [ "$(hash_of "$saved")" = "$current_hash" ] || return 1
+        copy_file "$home/$4" "$saved" && has_hash "$saved" "$current_hash" || return 1
     fi
     [ "$3" = - ] || write_copy "$1" "$written" "$5" || return 1
     folder=$4
@@ -246,7 +226,7 @@ write_copy() { # MODE COPY SOURCE
 prepare_backup() {
     new=$backups/new
     rm -rf -- "$new"
-    mkdir -- "$new" && touch -- "$new/open" "$new/list" "$new/folders" && print_record >"$new/deployment" &&
+    mkdir -- "$new" "$new/bundle" && touch -- "$new/open" "$new/list" "$new/folders" && print_record >"$new/deployment" &&
         each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new/bundle" && flush_to_disk
 }
 

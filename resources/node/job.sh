@@ -161,7 +161,6 @@ end_job() {
 run_job_steps() { # STEP...
     trap end_job EXIT
     trap 'exit 3' TERM
-    find_owner
     was_stopped=0 uses_service=0 repeat_count=0 backup_before=''
     as_owner tee -- "$backups/job/process" >/dev/null <<PROCESS
 $$

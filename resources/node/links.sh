@@ -19,10 +19,11 @@ inspect_link() { # LINK KIND
         [ "$2" != home ] || link_advice="$link_advice, or give all analyzers the same installation folder"
     elif [ ! -d "$link_parent" ] || [ ! -x "$link_parent" ]; then
         link_advice="Spark needs the symbolic link $1, but $(id -un) cannot open $link_parent as a folder: correct that first"
-    elif [ ! -w "$link_parent" ] && [ "$(id -u)" = 0 ]; then
+    elif [ ! -w "$link_parent" ] && [ "$user" = 0 ]; then
         link_advice="Spark needs the symbolic link $1, but root cannot write in $link_parent: make that folder writable"
     else
-        link_advice="Spark needs the symbolic link $1: run as root first: mkdir -p '$(dirname -- "$1")' && ln -s '$link_target' '$1'"
+        find_parent "$1"
+        link_advice="Spark needs the symbolic link $1: run as root first: mkdir -p '$parent' && ln -s '$link_target' '$1'"
         if [ -w "$link_parent" ] || [ "$by_root" = 1 ]; then
             link_state=missing
         fi

@@ -1,6 +1,8 @@
 # Root never reads or writes inside a folder of another user, because any name in it can be a link to other files. It works there
 # as the folder's owner.
 
+user=$(id -u)
+
 # Sets `owner` and `account` to the ID and the name of the user who owns $home, and `become` to the command prefix for as_owner.
 find_owner() {
     read -r _ _ owner group _ <<NUMBERS
@@ -9,7 +11,6 @@ NUMBERS
     read -r _ _ account _ <<NAMES
 $(ls -ldL -- "$home")
 NAMES
-    user=$(id -u)
     if [ "$user" != 0 ] && [ "$user" != "$owner" ]; then
         refuse "$home belongs to $account: run this as that user or as root"
     fi

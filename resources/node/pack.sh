@@ -8,7 +8,7 @@
 as_owner_of() ( # FOLDER COMMAND...
     home=$1
     shift
-    [ "$(id -u)" != 0 ] || find_owner
+    [ "$user" != 0 ] || find_owner
     as_owner "$@"
 )
 

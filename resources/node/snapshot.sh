@@ -24,7 +24,7 @@ snapshot_enter() {
     done
     [ -x "$folder" ] || snapshot_deny "$folder"
     [ -d "$home" ] || return 1
-    [ "$(id -u)" != 0 ] || find_owner
+    [ "$user" != 0 ] || find_owner
     for configuration in $snapshot_configurations; do
         sign=$(snapshot_paths "$configuration/analytics/analytics-config.xml") || snapshot_deny "$home/$configuration"
         [ -z "$sign" ] || return 0

@@ -28,7 +28,8 @@ has_no_backup() {
 }
 
 verify_unedited() { # BEFORE AFTER PATH
-    case $(hash_of "$home/$3") in
+    find_hash "$home/$3"
+    case $hash in
     "$1" | "$2") ;;
     *)
         complain "$home/$3 was edited since"
@@ -55,9 +56,10 @@ list_restorable() {
 
 # Records the current content as the written one. That keeps an edited file, and lets a failed restore be reversed.
 keep_current_file() { # BEFORE AFTER PATH
-    current_hash=$(hash_of "$home/$3")
+    find_hash "$home/$3"
+    current_hash=$hash
     copy=$backup/written/$3
-    if [ "$current_hash" != - ] && [ "$current_hash" != "$1" ] && [ "$current_hash" != "$(hash_of "$copy")" ]; then
+    if [ "$current_hash" != - ] && [ "$current_hash" != "$1" ] && ! has_hash "$copy" "$current_hash"; then
         mkdir -p -- "${copy%/*}" && copy_file "$home/$3" "$copy.tmp" && mv -f -- "$copy.tmp" "$copy" || return 1
     fi
     printf '%s %s %s\n' "$1" "$current_hash" "$3" >>"$backup/list.tmp"
