@@ -64,6 +64,7 @@ target_link_libraries(das_testpacks PUBLIC das_model das_testbase PRIVATE Qt6::X
 # Test helpers that run the command line.
 add_library(das_testcli STATIC
     support/clirun.cpp
+    support/fakenodes.cpp
     support/leakhunt.cpp
     support/passwordleakchecker.cpp
     support/programdocs.cpp
@@ -138,7 +139,6 @@ endfunction()
 
 # Test helpers that operate the window. das_add_gui_test() below is das_add_test() with these helpers and the wizard.
 add_library(das_guitestsupport STATIC
-    support/fakenodes.cpp
     support/simulateduser.cpp
     support/keyboarduser.cpp
     support/windowtexts.cpp

@@ -1,7 +1,10 @@
 #include "cli/cli.h"
+#include "deploy/deployment.h"
 #include "plan/planjson.h"
 #include "plan/secrets.h"
+#include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/fakenodes.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -138,6 +141,32 @@ private slots:
         QVERIFY(QFile::remove(m_folder.filePath(u"lost"_s)));
         QVERIFY2(checked.exitCode == ExitDone && checked.out.count("Java 1.8") == 2,
                  (checked.out + checked.err).constData());
+    }
+
+    void host_check_that_waits_for_its_turn_gets_the_current_time()
+    {
+        const test::FakeNodes nodes;
+        ClusterWork work{m_plan, {}, {}, profileById(m_plan.product)};
+        while (work.plan.nodes.size() <= 20) {
+            NodePlan node = m_plan.nodes.last();
+            node.id = u"extra%1"_s.arg(work.plan.nodes.size());
+            node.ip = u"192.0.2.%1"_s.arg(100 + work.plan.nodes.size());
+            work.plan.nodes.append(node);
+        }
+        const auto timeSentTo = [&nodes](const NodePlan &node) {
+            const QStringList words = nodes.lastArguments(node.ip, u"check"_s);
+            return words.value(words.indexOf("--time"_L1) + 1).toLongLong();
+        };
+        // The first checks last until the clock shows the next second.
+        const auto delayChecks = [&] {
+            const qint64 firstTime = timeSentTo(work.plan.nodes.first());
+            const bool hasTimePassed = QTest::qWaitFor(
+                [firstTime] { return QDateTime::currentSecsSinceEpoch() > firstTime; });
+            return hasTimePassed ? StopRequest::None : StopRequest::Now;
+        };
+        QVERIFY_OK(deploy(work, {.kind = DeploymentKind::Check, .stopRequest = delayChecks}));
+        QVERIFY(timeSentTo(work.plan.nodes.first()) > 0);
+        QVERIFY(timeSentTo(work.plan.nodes.last()) > timeSentTo(work.plan.nodes.first()));
     }
 
     void host_lost_before_it_has_its_files_leaves_the_other_unchanged_data()

@@ -16,6 +16,7 @@ constexpr char kFakeNodeScript[] = R"sh(#!/bin/sh
 here=${0%/*}
 state=$here/$1
 shift
+echo "$*" >"$state.$1-arguments"
 case " $* " in
 *" --no-host-check "*) exit ;;
 esac
@@ -153,6 +154,12 @@ void FakeNodes::setUnknownKey(const QString &address, const QByteArray &fingerpr
 void FakeNodes::setStartHeld(const QString &address, bool isHeld) const
 {
     setState(address, u"held"_s, isHeld ? "yes" : "");
+}
+
+QStringList FakeNodes::lastArguments(const QString &address, const QString &command) const
+{
+    const QString file = m_folder.filePath(u"%1.%2-arguments"_s.arg(address, command));
+    return QString::fromUtf8(readFile(file).value_or(QByteArray())).simplified().split(u' ');
 }
 
 bool FakeNodes::takeWasContacted() const

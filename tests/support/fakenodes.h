@@ -32,6 +32,8 @@ public:
     /// Makes `node.sh start` wait for as long as `isHeld` is true.
     void setStartHeld(const QString &address, bool isHeld) const;
 
+    /// Returns the words of the last call of a command of node.sh on that node.
+    QStringList lastArguments(const QString &address, const QString &command) const;
     /// Returns true if ssh has run since the last call.
     bool takeWasContacted() const;
 
