@@ -145,6 +145,7 @@ class Lab:
         self.work = work
         self.program = os.path.abspath(program)
         self.hosts = []
+        self.settings = dict(das_free_megabytes=1, das_java_home='/opt/java')  # The file for --settings.
         search_path = [os.path.abspath(ansible_folder)] if ansible_folder else []
         self.environment = dict(PATH=':'.join([*search_path, '/usr/bin', '/usr/sbin']), HOME=f'{work}/me', TMPDIR=f'{work}/me',
                                 LC_ALL='C.UTF-8', DAS_SETUP_MYSQL_PASSWORD='mysql-secret', DAS_SETUP_SVN_PASSWORD='svn-secret')
@@ -198,6 +199,11 @@ class Lab:
                     (folder / name).symlink_to(f'/srv/real/{name}')
         return folder
 
+    def trust_host_keys(self):
+        """Adds the keys of all hosts to known_hosts, as if the administrator had signed in before."""
+        lines = (f'{host.address} {(host.root / "etc/hostkey.pub").read_text()}' for host in self.hosts)
+        (self.work / 'me/.ssh/known_hosts').write_text(''.join(lines))
+
     def write_plan(self, database_user):
         """Writes a plan with one node on each host, and returns its path. Another `database_user` changes every node."""
         folder = self.work / 'plan'
@@ -221,7 +227,7 @@ class Lab:
         With `typed_password`, the program runs in a terminal, and each password prompt gets that answer.
         """
         settings = self.work / 'plan/settings.yml'
-        settings.write_text(json.dumps(dict(das_free_megabytes=1, das_java_home='/opt/java')))
+        settings.write_text(json.dumps(self.settings))
         words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys', '--no-databases',
                  '--settings', str(settings), *options]
         if typed_password:
