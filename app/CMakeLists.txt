@@ -22,12 +22,13 @@ add_library(das_cli STATIC
     cli/restorecommand.cpp
     cli/deploycommand.cpp
     cli/samplecommand.cpp
+    cli/sandboxcommand.cpp
     cli/secretsource.cpp
     cli/snapshotcommand.cpp
     cli/verifycommand.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_cli PUBLIC das_probe das_keyring PRIVATE das_options CLI11::CLI11)
+target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)
 target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli REUSE_FROM das_support)
 

@@ -222,3 +222,4 @@ endif()
 
 add_subdirectory(keyring)
 add_subdirectory(probe)
+add_subdirectory(sandbox)

@@ -37,7 +37,7 @@ add_library(das_testbase STATIC
     support/stock.cpp
     support/tracedrun.cpp
 )
-target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE das_options)
+target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE das_options das_localserver)
 target_compile_definitions(das_testbase PRIVATE
     DAS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DAS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 
@@ -322,6 +322,7 @@ das_add_test(servers/tst_probecommand das_testservers LABELS server)
 das_add_test(servers/tst_probefaults das_probe LABELS server threads)
 das_add_test(servers/tst_sshsession das_testservers LABELS server)
 das_add_test(servers/tst_remoteimport das_guitestsupport das_english das_testservers LABELS gui server slow)
+das_add_test(servers/tst_sandbox das_testcli LABELS cli server)
 das_add_test(servers/tst_service das_testservers LABELS server slow)
 das_add_test(servers/tst_windowrollout das_guitestsupport das_english das_testservers LABELS gui server slow)
 das_add_test(servers/tst_svnprobe das_testservers LABELS server)

@@ -90,11 +90,12 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sampleCommand(),  productsCommand(), checkCommand(),    explainCommand(),
-            testCommand(),    diffCommand(),     deployCommand(),   undoCommand(),
-            applyCommand(),   restoreCommand(),  bundleCommand(),   ansibleCommand(),
-            rolloutCommand(), diagramCommand(),  reportCommand(),   databasesCommand(),
-            verifyCommand(),  importCommand(),   snapshotCommand(), probeCommand()};
+    return {sandboxCommand(),   sampleCommand(),  productsCommand(), checkCommand(),
+            explainCommand(),   testCommand(),    diffCommand(),     deployCommand(),
+            undoCommand(),      applyCommand(),   restoreCommand(),  bundleCommand(),
+            ansibleCommand(),   rolloutCommand(), diagramCommand(),  reportCommand(),
+            databasesCommand(), verifyCommand(),  importCommand(),   snapshotCommand(),
+            probeCommand()};
 }
 
 QList<Command> visibleCommands()

@@ -13,6 +13,7 @@ QList<Command> visibleCommands();
 
 // Each of the following functions describes one subcommand. To add a subcommand, create
 // <name>command.cpp, declare its function here, and add it to commands() in cli.cpp.
+Command sandboxCommand();
 Command sampleCommand();
 Command productsCommand();
 Command checkCommand();

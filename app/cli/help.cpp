@@ -74,7 +74,8 @@ QString exampleSection(const QStringList &examples)
 
 QList<HelpRow> gettingStartedRows()
 {
-    return {{u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
+    return {{u"das-setup sandbox trial"_s, Text::tr("tries it on this computer")},
+            {u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
             {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
             {u"das-setup test orders.dasplan"_s, Text::tr("tests the connections")},
             {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},

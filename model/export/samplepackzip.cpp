@@ -9,7 +9,7 @@
 
 namespace das {
 
-Result<QString> writeSamplePack(const QString &folder)
+Result<QString> writeSamplePack(const QString &folder, const QString &fileName)
 {
     const QString topFolder = kSamplePackProductId + u"-sample"_s;
     QList<BundleFile> files;
@@ -25,7 +25,7 @@ Result<QString> writeSamplePack(const QString &folder)
         return tl::unexpected(zip.error());
     if (!QDir().mkpath(folder))
         return fail(Text::tr("cannot be created"), folder);
-    const QString path = folder + u'/' + topFolder + u".zip"_s;
+    const QString path = folder + u'/' + (fileName.isEmpty() ? topFolder + u".zip"_s : fileName);
     return writeFile(path, zip->bytes, kPublicFileMode).map([&path] { return path; });
 }
 

@@ -130,8 +130,15 @@ PackSurveys surveyIgnoringJars(const ClusterPlan &plan, const QString &packPath,
 
 } // namespace
 
+bool needsJars(const ClusterPlan &plan)
+{
+    return !plan.source.endsWith(kPackWithoutServer);
+}
+
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
+    if (!needsJars(plan))
+        return {};
     QList<PackSurvey> packSurveys = packs.homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.snapshotOrHomePath()) || !node.templateNodeId.isEmpty();

@@ -6,6 +6,12 @@
 
 namespace das {
 
+/// The file name of the sample pack in the sandbox and in the wizard's example.
+inline const QString kPackWithoutServer = u"sample-without-server.zip"_s;
+
+/// Returns false if the plan's pack is kPackWithoutServer, in which nothing would load a jar.
+bool needsJars(const ClusterPlan &plan);
+
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the product pack or installation folders.
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);

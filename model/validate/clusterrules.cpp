@@ -185,10 +185,12 @@ void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
 }
 
 /// Reports a cluster with only one receiver. High-availability event processing needs one active
-/// and one standby receiver (facts: event processing, two receivers).
+/// and one standby receiver (facts: event processing, two receivers). A cluster on a loopback
+/// address is only a trial, so it needs no standby.
 void checkSingleReceiver(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.nodes.size() > 1 && input.plan.nodesWith(Role::Receiver).size() == 1)
+    if (input.plan.nodes.size() > 1 && input.plan.nodesWith(Role::Receiver).size() == 1 &&
+        !isLoopbackCluster(input.plan))
         issues.add(u"nodes"_s, Text::tr("Only one receiver node"),
                    Text::tr("If it fails, events are lost."),
                    manualFix(Text::tr("Add a second receiver node")));

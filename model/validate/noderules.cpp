@@ -136,7 +136,7 @@ void checkMissingNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &i
 void checkLoopbackNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString ip = plan.nodes[index].ip.trimmed();
-    if (isLoopback(ip) && !isStandalone(plan) &&
+    if (isLoopback(ip) && !isStandalone(plan) && !isLoopbackCluster(plan) &&
         plan.cluster.membership == Membership::WellKnownAddresses)
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("%1 has the loopback address %2").arg(nodeLabel(plan, index), ip),

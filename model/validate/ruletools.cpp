@@ -74,6 +74,13 @@ bool isLoopback(QStringView host)
            host.compare("localhost"_L1, Qt::CaseInsensitive) == 0;
 }
 
+bool isLoopbackCluster(const ClusterPlan &plan)
+{
+    const QString address = plan.nodes.value(0).ip;
+    return isIpv4(address) && isLoopback(address) && address != "127.0.0.1"_L1 &&
+           std::ranges::count(plan.nodes, address, &NodePlan::ip) == plan.nodes.size();
+}
+
 bool isHostName(QStringView text)
 {
     static const QRegularExpression pattern(

@@ -1,5 +1,6 @@
 #include "validate/validate.h"
 
+#include "pack/jardownloads.h"
 #include "plan/planvalues.h"
 #include "validate/rulefacts.h"
 #include "validate/rules.h"
@@ -56,6 +57,12 @@ std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
                                    : positionByPlanKey.value(key, positionByPlanKey.size()));
     }
     return sortKey;
+}
+
+bool reportsMissingJar(const Issue &issue)
+{
+    return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
+           issue.id == "mysql.driver-jar.missing"_L1 || issue.id == "sync.client-jars.missing"_L1;
 }
 
 bool isIssueOrderedBefore(const Issue &left, const Issue &right)
@@ -119,6 +126,8 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
         }
     }
     issues.removeMisleadingIpv6Issues();
+    if (!needsJars(plan))
+        issues.m_issues.removeIf(reportsMissingJar);
     std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
     return issues.m_issues;
 }

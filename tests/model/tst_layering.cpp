@@ -13,7 +13,7 @@ namespace {
 
 /// The folders of model/; each uses only itself and those before it. The first are linked in this
 /// order.
-const QStringList kOrder = QStringLiteral(DAS_MODEL_FOLDERS " probe keyring").split(u' ');
+const QStringList kOrder = QStringLiteral(DAS_MODEL_FOLDERS " probe sandbox keyring").split(u' ');
 
 /// The same of wizard/.
 const QStringList kWizardOrder =

@@ -113,6 +113,7 @@ private slots:
     void committer_is_not_an_issue_without_receivers();
     void issues_are_sorted_by_severity_then_plan_order();
     void plan_with_an_unknown_product_is_still_checked();
+    void nodes_may_share_a_loopback_address_other_than_the_first();
     void empty_plan_reports_missing_values();
     void no_issue_shows_a_password();
     void fixes_separate_the_ports_of_nodes_on_one_host();
@@ -656,6 +657,20 @@ void TestRules::plan_with_an_unknown_product_is_still_checked()
     QCOMPARE(linesOf(issuesOf(plan)), (QStringList{u"error product.unsupported product"_s,
                                                    u"error node.ip.loopback nodes/0/ip"_s,
                                                    u"error node.port.range nodes/4/port"_s}));
+}
+
+void TestRules::nodes_may_share_a_loopback_address_other_than_the_first()
+{
+    const auto isRejected = [](const QString &first, const QString &others) {
+        ClusterPlan plan = goodPlan();
+        for (NodePlan &node : plan.nodes)
+            node.ip = others;
+        plan.nodes[0].ip = first;
+        return linesOf(issuesOf(plan)).contains(u"error node.ip.loopback nodes/0/ip"_s);
+    };
+    QVERIFY(!isRejected(u"127.0.0.2"_s, u"127.0.0.2"_s));
+    QVERIFY(isRejected(u"127.0.0.1"_s, u"127.0.0.1"_s));
+    QVERIFY(isRejected(u"127.0.0.2"_s, u"192.0.2.1"_s));
 }
 
 void TestRules::empty_plan_reports_missing_values()

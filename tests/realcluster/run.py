@@ -14,12 +14,14 @@ from hosts import read_log
 from pack import PackBuilder
 from packages import Store
 from pair import DeployedPair, FirstHour, ImportedPair
+from sandbox import Sandbox
 from seven import SevenNodes, SevenNodesInOneFolder
 
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder,
-             'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour}
+             'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
-LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*')
+LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
+                'sandbox/servers/*.log', 'sandbox/node*/repository/logs/wso2carbon.log')
 
 
 def parse_arguments():

@@ -1,6 +1,7 @@
 #include "support/mariadbserver.h"
 
 #include "probe/mysql/mysqlsession.h"
+#include "sandbox/mariadb.h"
 #include "support/faultserver.h"
 
 namespace das::test {
@@ -31,25 +32,14 @@ bool MariaDbServer::start(const QStringList &options)
     const bool isFirstStart = !QFile::exists(dataFolder);
     if (m_port == 0)
         m_port = findFreePort();
-    if (isFirstStart) {
-        // With --force, the installation works even if the local host name does not resolve.
-        runProgram(u"mariadb-install-db"_s,
-                   {u"--no-defaults"_s, u"--force"_s, u"--datadir="_s + dataFolder,
-                    u"--user=root"_s, u"--auth-root-authentication-method=normal"_s,
-                    u"--skip-test-db"_s});
+    if (const Result<> created =
+            createMariaDbData(dataFolder, {u"--auth-root-authentication-method=normal"_s});
+        !created) {
+        qWarning("%s", qPrintable(created.error().text()));
+        return false;
     }
-    QStringList arguments{u"--no-defaults"_s,
-                          u"--user=root"_s,
-                          u"--datadir="_s + dataFolder,
-                          u"--socket="_s + m_process.path(u"socket"_s),
-                          u"--pid-file="_s + m_process.path(u"pid"_s),
-                          u"--bind-address=127.0.0.1"_s,
-                          u"--port="_s + QString::number(m_port),
-                          u"--skip-name-resolve"_s,
-                          u"--skip-log-bin"_s,
-                          u"--innodb-buffer-pool-size=16M"_s,
-                          u"--innodb-flush-log-at-trx-commit=0"_s};
-    if (!m_process.start(u"mariadbd"_s, arguments + options, m_port))
+    const ServerCommand command = mariaDbCommand(dataFolder, m_port, {});
+    if (!m_process.start(command.program, command.arguments + options, m_port))
         return false;
     return !isFirstStart || runInRootSession(m_port, {}, [](MySqlSession &session) {
         return session

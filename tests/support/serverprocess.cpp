@@ -1,10 +1,6 @@
 #include "support/serverprocess.h"
 
-#include <QStandardPaths>
-#include <QTcpSocket>
-
-#include <csignal>
-#include <sys/prctl.h>
+#include "sandbox/localserver.h"
 
 namespace das::test {
 
@@ -12,25 +8,12 @@ using namespace Qt::StringLiterals;
 
 QString findProgram(const QString &name)
 {
-    const QString found = QStandardPaths::findExecutable(name);
-    return found.isEmpty() ? QStandardPaths::findExecutable(
-                                 name, {u"/usr/sbin"_s, u"/sbin"_s, u"/usr/local/sbin"_s})
-                           : found;
+    return das::findProgram(name);
 }
 
-ServerProcess::ServerProcess()
-{
-    m_process.setProcessChannelMode(QProcess::MergedChannels);
-    m_process.setWorkingDirectory(m_folder.path());
-    m_process.setProcessEnvironment(QProcessEnvironment::systemEnvironment());
-    // The kernel kills the server if the test process crashes.
-    m_process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
-}
+ServerProcess::ServerProcess() : m_server(std::make_unique<LocalServer>()) {}
 
-ServerProcess::~ServerProcess()
-{
-    stop();
-}
+ServerProcess::~ServerProcess() = default;
 
 void ServerProcess::writeFile(const QString &name, const QByteArray &bytes) const
 {
@@ -41,41 +24,28 @@ void ServerProcess::writeFile(const QString &name, const QByteArray &bytes) cons
 
 void ServerProcess::setEnvironment(const QString &name, const QString &value)
 {
-    QProcessEnvironment environment = m_process.processEnvironment();
-    environment.insert(name, value);
-    m_process.setProcessEnvironment(environment);
+    m_environment.insert(name, value);
 }
 
 bool ServerProcess::start(const QString &program, const QStringList &arguments, int port)
 {
-    m_process.setStandardOutputFile(path(u"output.txt"_s));
-    m_process.start(findProgram(program), arguments);
-    if (!m_process.waitForStarted())
-        return false;
-    return QTest::qWaitFor(
-               [this, port] {
-                   QTcpSocket socket;
-                   socket.connectToHost(u"127.0.0.1"_s, quint16(port));
-                   return m_process.state() == QProcess::NotRunning ||
-                          socket.waitForConnected(1000);
-               },
-               60'000) &&
-           m_process.state() == QProcess::Running;
+    return m_server->start({program, arguments, port, path(u"output.txt"_s), false, m_environment})
+        .has_value();
 }
 
 void ServerProcess::kill()
 {
-    m_process.kill();
-    m_process.waitForFinished();
+    m_server->kill();
 }
 
 void ServerProcess::stop()
 {
-    if (m_process.state() == QProcess::NotRunning)
-        return;
-    m_process.terminate();
-    if (!m_process.waitForFinished(10'000))
-        kill();
+    m_server->stop();
+}
+
+qint64 ServerProcess::processId() const
+{
+    return m_server->processId();
 }
 
 QByteArray ServerProcess::output() const

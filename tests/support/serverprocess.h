@@ -4,6 +4,12 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <memory>
+
+namespace das {
+class LocalServer;
+} // namespace das
+
 namespace das::test {
 
 /// Returns the path of a program in PATH or an sbin folder, or an empty string if it is missing.
@@ -22,18 +28,19 @@ public:
     void setEnvironment(const QString &name, const QString &value);
 
     /// Starts `program`, which must not daemonize, and waits until 127.0.0.1:`port` accepts
-    /// connections. Returns false if the program exits or is not ready within 60 seconds.
+    /// connections. Returns false if the program exits or is not ready in time.
     bool start(const QString &program, const QStringList &arguments, int port);
     /// Kills the server without an orderly shutdown, to simulate a crash.
     void kill();
     void stop();
-    qint64 processId() const { return m_process.processId(); }
+    qint64 processId() const;
     /// Returns the server's output so far, for use in failure messages.
     QByteArray output() const;
 
 private:
     QTemporaryDir m_folder;
-    QProcess m_process;
+    QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
+    std::unique_ptr<LocalServer> m_server;
 };
 
 /// Runs a program and returns its standard output. Logs a warning and returns an empty array if the

@@ -1,0 +1,125 @@
+#include "sandbox/localserver.h"
+
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QDeadlineTimer>
+#include <QFileInfo>
+#include <QHostAddress>
+#include <QStandardPaths>
+#include <QTcpSocket>
+
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include <csignal>
+
+namespace das {
+
+namespace {
+
+constexpr int kServerPollMs = 50;
+constexpr int kServerStartTimeoutMs = 120'000;
+constexpr int kServerStopTimeoutMs = 30'000;
+
+/// Makes the kernel send SIGTERM to `process` when the calling thread ends. The process also gets
+/// its own session, so that Ctrl-C reaches only this program, which stops its servers in order.
+void tieToThisThread(QProcess &process)
+{
+    process.setChildProcessModifier([parent = ::getpid()] {
+        ::setsid();
+        ::prctl(PR_SET_PDEATHSIG, SIGTERM);
+        if (::getppid() != parent) // The parent has ended before the request.
+            ::_exit(1);
+    });
+}
+
+QString lastLinesOf(const QByteArray &output)
+{
+    const QStringList lines = QString::fromUtf8(output).split(u'\n', Qt::SkipEmptyParts);
+    return lines.mid(std::max<qsizetype>(0, lines.size() - 3)).join(u' ').simplified();
+}
+
+bool isServerReady(const ServerCommand &command)
+{
+    constexpr int kResponseTimeoutMs = 1000;
+    QTcpSocket socket;
+    socket.connectToHost(QHostAddress::LocalHost, quint16(command.port));
+    return socket.waitForConnected(kResponseTimeoutMs) &&
+           (!command.sendsGreeting || socket.waitForReadyRead(kResponseTimeoutMs));
+}
+
+} // namespace
+
+QString findProgram(const QString &name)
+{
+    const QString found = QStandardPaths::findExecutable(name);
+    return found.isEmpty() ? QStandardPaths::findExecutable(
+                                 name, {u"/usr/sbin"_s, u"/sbin"_s, u"/usr/local/sbin"_s})
+                           : found;
+}
+
+Result<> runToCompletion(const QString &program, const QStringList &arguments,
+                         const CancelCheck &isCancelled)
+{
+    QProcess process;
+    tieToThisThread(process);
+    process.setProcessChannelMode(QProcess::MergedChannels);
+    process.setStandardInputFile(QProcess::nullDevice());
+    process.start(findProgram(program), arguments);
+    if (!process.waitForStarted(-1))
+        return fail(process.errorString(), program);
+    while (!process.waitForFinished(kServerPollMs) && process.state() != QProcess::NotRunning) {
+        if (isCancelled && isCancelled())
+            ::kill(-pid_t(process.processId()), SIGKILL); // A script has child processes.
+    }
+    if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
+        return {};
+    return fail(Text::tr("%1 has failed: %2").arg(program, lastLinesOf(process.readAll())));
+}
+
+Result<> LocalServer::start(const ServerCommand &command, const CancelCheck &isCancelled)
+{
+    m_logFile = command.logFile;
+    tieToThisThread(m_process);
+    m_process.setProcessChannelMode(QProcess::MergedChannels);
+    m_process.setStandardOutputFile(m_logFile);
+    m_process.setWorkingDirectory(QFileInfo(m_logFile).absolutePath());
+    m_process.setProcessEnvironment(command.environment);
+    m_process.start(findProgram(command.program), command.arguments);
+    if (!m_process.waitForStarted(-1))
+        return fail(m_process.errorString(), command.program);
+    const QDeadlineTimer deadline(kServerStartTimeoutMs);
+    while (!isServerReady(command) && !m_process.waitForFinished(kServerPollMs)) {
+        if (deadline.hasExpired() || (isCancelled && isCancelled()))
+            return fail(Text::tr("%1 does not respond").arg(command.program), m_logFile);
+    }
+    return checkIsRunning();
+}
+
+void LocalServer::stop()
+{
+    if (m_process.state() == QProcess::NotRunning)
+        return;
+    m_process.terminate();
+    if (!m_process.waitForFinished(kServerStopTimeoutMs))
+        kill();
+}
+
+void LocalServer::kill()
+{
+    m_process.kill();
+    m_process.waitForFinished();
+}
+
+Result<> LocalServer::checkIsRunning()
+{
+    if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(0))
+        return {};
+    return fail(Text::tr("%1 has ended: %2")
+                    .arg(QFileInfo(m_process.program()).fileName(),
+                         lastLinesOf(readFile(m_logFile).value_or(QByteArray()))),
+                m_logFile);
+}
+
+} // namespace das

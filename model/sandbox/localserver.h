@@ -1,0 +1,55 @@
+#pragma once
+
+#include "support/longwork.h"
+#include "support/result.h"
+
+#include <QProcess>
+
+namespace das {
+
+/// Returns the path of a program in PATH or an sbin folder, or an empty string if it is missing.
+QString findProgram(const QString &name);
+
+/// Runs a program to its end. Fails with its last output if it does not succeed or is cancelled.
+Result<> runToCompletion(const QString &program, const QStringList &arguments,
+                         const CancelCheck &isCancelled = {});
+
+struct ServerCommand {
+    QString program; ///< The name of a program that does not daemonize.
+    QStringList arguments;
+    int port = 0;    ///< The port on 127.0.0.1 at which the server will accept connections.
+    QString logFile; ///< Receives the output of the server, which runs in the folder of this file.
+    /// True if the server counts as ready only when it sends something to a new connection.
+    bool sendsGreeting = false;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+};
+
+/// Runs a server as a child process of the current user. The destructor stops the server.
+///
+/// The kernel also stops the server when the thread that has called start() ends, even after a
+/// crash. That thread must therefore live as long as the server, and the server must not change
+/// its user, which cancels the request to the kernel.
+class LocalServer {
+public:
+    LocalServer() = default;
+    ~LocalServer() { stop(); }
+    Q_DISABLE_COPY_MOVE(LocalServer)
+
+    /// Starts the server and waits until it is ready. Fails if it ends, is not ready within two
+    /// minutes, or if the call is cancelled.
+    Result<> start(const ServerCommand &command, const CancelCheck &isCancelled = {});
+    /// Asks the server to shut down, and kills it if it has not ended after 30 seconds.
+    void stop();
+    /// Kills the server without an orderly shutdown.
+    void kill();
+
+    /// Fails with the end of the server's log if the server is not running.
+    Result<> checkIsRunning();
+    qint64 processId() const { return m_process.processId(); }
+
+private:
+    QProcess m_process;
+    QString m_logFile;
+};
+
+} // namespace das

@@ -1,0 +1,52 @@
+#include "sandbox/mariadb.h"
+
+#include "support/text.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+
+#include <unistd.h>
+
+namespace das {
+
+namespace {
+
+QStringList commonMariaDbOptions(const QString &dataFolder)
+{
+    return {u"--no-defaults"_s, u"--datadir="_s + dataFolder, u"--innodb-buffer-pool-size=32M"_s,
+            u"--innodb-log-file-size=16M"_s, u"--innodb-flush-log-at-trx-commit=0"_s};
+}
+
+} // namespace
+
+Result<> createMariaDbData(const QString &dataFolder, const QStringList &options,
+                           const CancelCheck &isCancelled)
+{
+    if (QFile::exists(dataFolder))
+        return {};
+    const QTemporaryDir staging(dataFolder);
+    if (!staging.isValid())
+        return fail(staging.errorString(), dataFolder);
+    // With --force, the installation works even if the local host name does not resolve.
+    const QStringList arguments = commonMariaDbOptions(staging.path()) +
+                                  QStringList{u"--force"_s, u"--skip-test-db"_s} + options;
+    return runToCompletion(u"mariadb-install-db"_s, arguments, isCancelled)
+        .and_then([&]() -> Result<> {
+            if (!QDir().rename(staging.path(), dataFolder))
+                return fail(Text::tr("cannot be created"), dataFolder);
+            return {};
+        });
+}
+
+ServerCommand mariaDbCommand(const QString &dataFolder, int port, const QString &logFile)
+{
+    // The Unix socket is turned off, because its path may have only 107 bytes.
+    QStringList options{u"--socket="_s, u"--bind-address=127.0.0.1"_s, u"--port=%1"_s.arg(port),
+                        u"--skip-name-resolve"_s, u"--skip-log-bin"_s};
+    // MariaDB runs as root only on request. With this option, it does not change its user.
+    if (::geteuid() == 0)
+        options.append(u"--user=root"_s);
+    return {u"mariadbd"_s, commonMariaDbOptions(dataFolder) + options, port, logFile, true};
+}
+
+} // namespace das

@@ -1,0 +1,231 @@
+#include "sandbox/sandbox.h"
+
+#include "export/samplepackzip.h"
+#include "pack/jardownloads.h"
+#include "pack/packproduct.h"
+#include "pack/unpack.h"
+#include "plan/planjson.h"
+#include "probe/databases/preparation.h"
+#include "probe/preparedatabases.h"
+#include "profile/profilecatalog.h"
+#include "profile/startline.h"
+#include "sandbox/sandboxplan.h"
+#include "sandbox/sandboxservers.h"
+#include "support/fileio.h"
+#include "support/text.h"
+#include "validate/validate.h"
+
+#include <QDir>
+#include <QJsonDocument>
+#include <QRandomGenerator>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString generateSandboxPassword()
+{
+    QRandomGenerator &random = *QRandomGenerator::system();
+    return QString::number(random.generate64(), 36) + QString::number(random.generate64(), 36);
+}
+
+Result<const ProductProfile *> profileOfSandboxPack(const QString &path)
+{
+    if (QFileInfo(path).isDir())
+        return fail(Text::tr("is a folder; choose the zip from WSO2"), path);
+    return openPack(path)
+        .and_then([](const auto &pack) { return recognisePack(*pack); })
+        .and_then([&path](const RecognisedPack &pack) -> Result<const ProductProfile *> {
+            if (pack.profile == nullptr)
+                return fail(pack.errorMessage, path);
+            return pack.profile;
+        });
+}
+
+/// Fails with the first error of the plan, such as a space in the path of the sandbox.
+Result<> checkSandboxPlan(const ClusterWork &work)
+{
+    for (const Issue &issue : validate(work.plan, work.profile)) {
+        if (issue.severity == Severity::Error)
+            return fail(issue.message + u". "_s + issue.fix.label, work.planFile);
+    }
+    return {};
+}
+
+/// Returns true if the pack has the jars in bin/ with which the launcher starts the server.
+bool hasLauncherJars(const PackSource &pack)
+{
+    return std::ranges::any_of(pack.fileNames(u"bin"_s),
+                               [](const QString &name) { return name.endsWith(".jar"_L1); });
+}
+
+} // namespace
+
+Sandbox::Sandbox(SandboxOptions options) : m_options(std::move(options))
+{
+    m_options.folder = QDir::cleanPath(QFileInfo(m_options.folder).absoluteFilePath());
+    m_work.planFile = m_options.folder + u"/sandbox.dasplan"_s;
+}
+
+Result<> Sandbox::start()
+{
+    return checkSandboxPrograms()
+        .and_then([this] { return lockFolder(); })
+        .and_then([this] { return QFile::exists(m_work.planFile) ? readPlan() : createPlan(); })
+        .and_then([this] { return checkSandboxPlan(m_work); })
+        .and_then([this] { return addJars(); })
+        .and_then([this] { return writePlanAndSecrets(); })
+        .and_then([this] { return startServers(); })
+        .and_then([this] { return createDatabases(); })
+        .and_then([this] { return unpackNodes(); })
+        .and_then([this] {
+            return m_packContainsServer ? m_nodes.watch(m_work, serversFolder()) : Result<>();
+        });
+}
+
+Result<> Sandbox::startNodes()
+{
+    for (const QList<NodePlan> &group : startOrder(m_work.plan)) {
+        for (const NodePlan &node : group) {
+            m_options.reportStep(Text::tr("Starting %1...").arg(node.id));
+            if (const Result<> started = m_nodes.start(node, m_options.isCancelled); !started)
+                return started;
+        }
+    }
+    return {};
+}
+
+Result<> Sandbox::checkServers()
+{
+    return m_database.checkIsRunning().and_then([this] { return m_subversion.checkIsRunning(); });
+}
+
+Result<> Sandbox::lockFolder()
+{
+    const QDir folder(m_options.folder);
+    const QString marker = serversFolder() + u"/das-setup-sandbox"_s;
+    const auto anyEntry = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
+    if (!folder.isEmpty(anyEntry) && !QFile::exists(marker))
+        return fail(Text::tr("is not empty; choose a new folder for the sandbox"), folder.path());
+    if (!QDir().mkpath(marker) ||
+        !QFile::setPermissions(serversFolder(), kPrivateFileMode | QFileDevice::ExeOwner))
+        return fail(Text::tr("cannot be created"), serversFolder());
+    m_lock.emplace(marker + u"/lock"_s);
+    m_lock->setStaleLockTime(0); // The lock is stale only if its process has ended.
+    if (m_lock->tryLock())
+        return {};
+    return fail(m_lock->error() == QLockFile::LockFailedError
+                    ? Text::tr("this sandbox is already running; stop it, or choose another folder")
+                    : Text::tr("cannot be created"),
+                folder.path());
+}
+
+Result<> Sandbox::createPlan()
+{
+    const Result<QString> pack = m_options.pack.isEmpty()
+                                     ? writeSamplePack(m_options.folder, kPackWithoutServer)
+                                     : QFileInfo(m_options.pack).absoluteFilePath();
+    return pack.and_then(profileOfSandboxPack).map([&](const ProductProfile *profile) {
+        m_work.profile = profile;
+        m_work.plan = sandboxPlan(*profile, m_options.folder);
+        m_work.source = m_work.plan.source = *pack;
+    });
+}
+
+Result<> Sandbox::readPlan()
+{
+    const Result<ClusterPlan> plan =
+        readFile(m_work.planFile).and_then([this](const QByteArray &json) {
+            return planFromJson(json, m_work.planFile);
+        });
+    if (!plan)
+        return tl::unexpected(plan.error());
+    m_work.plan = *plan;
+    m_work.source = QDir(m_options.folder).absoluteFilePath(plan->source);
+    m_work.profile = profileById(plan->product);
+    if (m_work.profile == nullptr ||
+        (!m_options.pack.isEmpty() && QFileInfo(m_options.pack) != QFileInfo(m_work.source)))
+        return fail(Text::tr("this sandbox was created for another pack; choose a new folder"),
+                    m_options.folder);
+    if (!isSandboxPlan(*plan, m_options.folder))
+        return fail(Text::tr("this plan uses servers or folders outside the sandbox; move it to "
+                             "another folder"),
+                    m_work.planFile);
+    useFreePorts(m_work.plan, *m_work.profile);
+    return {};
+}
+
+Result<> Sandbox::addJars()
+{
+    const Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, m_work.source);
+    if (!pack)
+        return tl::unexpected(pack.error());
+    m_packContainsServer = hasLauncherJars(**pack);
+    if (!m_packContainsServer)
+        return {};
+    const QList<JarSource> jars =
+        missingJars(m_work.plan, {surveyPack(**pack, *m_work.profile), {}});
+    if (!std::ranges::all_of(jars, isJarDownloaded))
+        m_options.reportStep(
+            Text::tr("Downloading the JDBC driver and the SVN client libraries..."));
+    for (const Result<QString> &path : downloadJars(jars, m_options.isCancelled)) {
+        if (!path)
+            return tl::unexpected(path.error());
+        addJarToPlan(m_work.plan, *path);
+    }
+    return {};
+}
+
+Result<> Sandbox::writePlanAndSecrets()
+{
+    // The installation folders contain the passwords of the previous start, so they are kept.
+    QJsonObject secrets =
+        QJsonDocument::fromJson(readFile(secretsFile()).value_or(QByteArray())).object();
+    for (const QLatin1StringView name : {kDatabasePasswordName, kSvnPasswordName}) {
+        if (secrets.value(name).toString().isEmpty())
+            secrets.insert(name, generateSandboxPassword());
+        m_work.secrets.insert(name, secrets.value(name).toString());
+    }
+    return writeFile(secretsFile(), QJsonDocument(secrets).toJson(), kPrivateFileMode)
+        .and_then([this] {
+            return writeFile(m_work.planFile, planToJson(m_work.plan), kPublicFileMode);
+        });
+}
+
+Result<> Sandbox::startServers()
+{
+    m_options.reportStep(Text::tr("Starting MariaDB and Subversion..."));
+    return startSandboxSubversion(m_subversion, serversFolder(), m_work, m_options.isCancelled)
+        .and_then([this] {
+            return startSandboxDatabase(m_database, serversFolder(), m_work, m_options.isCancelled);
+        });
+}
+
+Result<> Sandbox::createDatabases()
+{
+    m_options.reportStep(Text::tr("Creating the databases..."));
+    if (m_packContainsServer)
+        return prepareDatabases(m_work, m_options.isCancelled).map([](const PreparedDatabases &) {
+        });
+    // A pack without a server has no scripts for the tables.
+    return createMissingDatabases({m_work.plan, m_work.profile, m_work.secrets},
+                                  std::chrono::minutes(1), m_options.isCancelled)
+        .map([](const QStringList &) {});
+}
+
+Result<> Sandbox::unpackNodes()
+{
+    for (const NodePlan &node : std::as_const(m_work.plan.nodes)) {
+        if (QFile::exists(node.home))
+            continue;
+        m_options.reportStep(Text::tr("Unpacking the product pack for %1...").arg(node.id));
+        if (const Result<> unpacked = unpackPack(m_work.source, node.home, m_options.isCancelled);
+            !unpacked)
+            return unpacked;
+    }
+    return {};
+}
+
+} // namespace das

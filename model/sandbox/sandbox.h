@@ -1,0 +1,71 @@
+#pragma once
+
+/// \file
+/// Runs a cluster on this computer, so that a user can try DAS Setup without any server. Nothing is
+/// simulated. `das-setup sandbox` and the wizard's Start page use the Sandbox class.
+
+#include "sandbox/localserver.h"
+#include "sandbox/sandboxnodes.h"
+#include "work/clusterwork.h"
+
+#include <QLockFile>
+
+namespace das {
+
+struct SandboxOptions {
+    QString folder; ///< Must be missing, be empty, or contain an earlier sandbox.
+    /// The zip from WSO2. If it is empty, a new sandbox uses the sample pack.
+    QString pack = {};
+    /// Receives a sentence at the beginning of each step.
+    std::function<void(const QString &step)> reportStep = [](const QString &) {};
+    CancelCheck isCancelled = [] { return false; };
+};
+
+/// Owns a MariaDB server and a Subversion server on 127.0.0.1, and a folder with a plan for them:
+///
+///     sandbox.dasplan    the plan, which keeps the user's changes from one start to the next
+///     secrets.json       the generated passwords
+///     node1/, node2/     the installation folders
+///     servers/           the data and logs of the two servers
+///
+/// All servers stop when the object is destroyed or the program ends. Create, use and destroy the
+/// object in one thread; its functions block.
+class Sandbox {
+public:
+    explicit Sandbox(SandboxOptions options);
+
+    /// Starts both servers, creates the databases and unpacks the installation folders, but does
+    /// not deploy the plan. For a pack that contains a server, it also downloads the missing jars.
+    Result<> start();
+    /// Starts the servers of the nodes, one after the other. Deploy the plan first.
+    Result<> startNodes();
+    /// Fails if the database server or the Subversion server has ended.
+    Result<> checkServers();
+
+    const ClusterWork &work() const { return m_work; }
+    QString secretsFile() const { return m_options.folder + u"/secrets.json"_s; }
+    /// Returns false for a pack such as the sample pack, whose nodes cannot be started.
+    bool packContainsServer() const { return m_packContainsServer; }
+
+private:
+    QString serversFolder() const { return m_options.folder + u"/servers"_s; }
+    Result<> lockFolder();
+    Result<> createPlan();
+    Result<> readPlan();
+    Result<> addJars();
+    Result<> writePlanAndSecrets();
+    Result<> startServers();
+    Result<> createDatabases();
+    Result<> unpackNodes();
+
+    SandboxOptions m_options;
+    ClusterWork m_work;
+    bool m_packContainsServer = false;
+    // The members are destroyed from the last to the first, so the nodes stop before their servers.
+    std::optional<QLockFile> m_lock;
+    LocalServer m_database;
+    LocalServer m_subversion;
+    SandboxNodes m_nodes;
+};
+
+} // namespace das

@@ -1,0 +1,69 @@
+#include "sandbox/sandboxnodes.h"
+
+#include "export/nodescript.h"
+#include "sandbox/localserver.h"
+#include "support/fileio.h"
+
+#include <unistd.h>
+
+namespace das {
+
+namespace {
+
+/// Waits for the end of its input, and then runs the node.sh files that its arguments name. A start
+/// that is under way holds up "node.sh stop", so the script first ends the job of that start.
+const QString kWatchdogScript = uR"(
+read -r _
+while [ $# -gt 0 ]; do
+    job=$(cat "$2/das-setup-backup/job/process")
+    ! grep -q run_detached_job "/proc/$job/cmdline" || kill -- "-$job"
+    sh "$1" stop --timeout 120 "$2" &
+    shift 2
+done
+wait)"_s;
+
+} // namespace
+
+SandboxNodes::~SandboxNodes()
+{
+    m_watchdog.closeWriteChannel();
+    m_watchdog.waitForFinished(-1);
+}
+
+Result<> SandboxNodes::watch(const ClusterWork &work, const QString &scriptFolder)
+{
+    m_scriptFolder = scriptFolder;
+    const NodeScripts scripts(*work.profile, work.plan);
+    FileSums sums;
+    QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
+    for (const NodePlan &node : work.plan.nodes) {
+        if (const Result<> written =
+                writeFile(scriptOf(node), scripts.scriptFor(node, {}, sums), kPrivateFileMode);
+            !written)
+            return written;
+        arguments += {scriptOf(node), node.home};
+    }
+    m_watchdog.setProcessChannelMode(QProcess::MergedChannels);
+    m_watchdog.setStandardOutputFile(scriptFolder + u"/stop.log"_s);
+    m_watchdog.setChildProcessModifier([] { ::setsid(); }); // Ctrl-C must not end it.
+    m_watchdog.start(u"/bin/sh"_s, arguments);
+    if (!m_watchdog.waitForStarted(-1))
+        return fail(m_watchdog.errorString(), m_watchdog.program());
+    return {};
+}
+
+Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelled) const
+{
+    const QString script = scriptOf(node);
+    return runToCompletion(u"sh"_s, {script, u"check"_s, u"--no-host-check"_s}, isCancelled)
+        .and_then([&] {
+            return runToCompletion(u"sh"_s, {script, u"start"_s}, isCancelled);
+        });
+}
+
+QString SandboxNodes::scriptOf(const NodePlan &node) const
+{
+    return u"%1/%2.sh"_s.arg(m_scriptFolder, node.id);
+}
+
+} // namespace das

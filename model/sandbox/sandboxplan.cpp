@@ -1,0 +1,96 @@
+#include "sandbox/sandboxplan.h"
+
+#include "plan/sampleplan.h"
+#include "probe/hosts/localports.h"
+
+#include <QFileInfo>
+#include <QTcpServer>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The nodes cannot use 127.0.0.1 (facts: clustering, addresses).
+const QString kSandboxNodeAddress = u"127.0.0.2"_s;
+const QString kSandboxServerAddress = u"127.0.0.1"_s;
+
+/// Returns `port` if it is free, and otherwise a free port that `reservation` then holds.
+int keepOrFindPort(int port, QTcpServer &reservation)
+{
+    if (port <= 0 || !reservation.listen(QHostAddress::LocalHost, quint16(port)))
+        reservation.listen(QHostAddress::LocalHost);
+    return reservation.serverPort();
+}
+
+/// Raises the node's port and port offset until its ports are neither in use nor in `planned`, and
+/// adds them to `planned`. If that fails, the connection test reports the ports.
+void moveNodeToFreePorts(const ClusterPlan &plan, const ProductProfile &profile, NodePlan &node,
+                         QSet<int> &planned)
+{
+    constexpr int kMaxAttempts = 100;
+    const auto isFree = [&planned](const EffectivePort &port) {
+        return !planned.contains(port.number) && !isPortTaken({}, port.number);
+    };
+    for (int attempt = 0; attempt < kMaxAttempts; ++attempt) {
+        if (std::ranges::all_of(effectivePorts(profile, plan, node), isFree))
+            break;
+        ++node.port;
+        ++node.portOffset;
+    }
+    for (const EffectivePort &port : effectivePorts(profile, plan, node))
+        planned.insert(port.number);
+}
+
+} // namespace
+
+ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
+{
+    ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
+    plan.name = u"Sandbox"_s;
+    plan.cluster.domain = u"sandbox.domain"_s;
+    plan.connection().host = kSandboxServerAddress;
+    plan.connection().port = 0;
+    plan.connection().user = u"das"_s;
+    plan.deploymentSync.url = u"svn://%1/artifacts"_s.arg(kSandboxServerAddress);
+    // One host can have only one analyzer (facts: spark, symbolic link), and in DAS 3.0.x only one
+    // of two receivers (facts: ports, port offset). So the nodes divide the roles.
+    plan.pattern = Pattern::Custom;
+    plan.nodes[0].roles = Role::Receiver | Role::Indexer;
+    plan.nodes[1].roles = Role::Analyzer | Role::Dashboard;
+    plan.spark = {};
+    for (NodePlan &node : plan.nodes) {
+        node.ip = node.hostName = node.managementHostName = kSandboxNodeAddress;
+        node.home = folder + u'/' + node.id;
+    }
+    useFreePorts(plan, profile);
+    return plan;
+}
+
+bool isSandboxPlan(const ClusterPlan &plan, const QString &folder)
+{
+    const auto isInFolder = [&folder](const NodePlan &node) {
+        return QFileInfo(QFileInfo(node.home).path()) == QFileInfo(folder);
+    };
+    const QString svnHost = QUrl(plan.deploymentSync.url).host();
+    return plan.connections.size() == 1 && plan.connection().host == kSandboxServerAddress &&
+           plan.connection().url.isEmpty() && svnHost == kSandboxServerAddress &&
+           std::ranges::all_of(plan.nodes, isInFolder);
+}
+
+void useFreePorts(ClusterPlan &plan, const ProductProfile &profile)
+{
+    QTcpServer databasePort;
+    plan.connection().port = keepOrFindPort(plan.connection().port, databasePort);
+    QTcpServer svnPort;
+    QUrl svnUrl(plan.deploymentSync.url);
+    svnUrl.setPort(keepOrFindPort(svnUrl.port(), svnPort));
+    plan.deploymentSync.url = svnUrl.toString();
+    QSet<int> planned;
+    for (NodePlan &node : plan.nodes)
+        moveNodeToFreePorts(plan, profile, node, planned);
+}
+
+} // namespace das

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "plan/clusterplan.h"
+#include "profile/productprofile.h"
+
+namespace das {
+
+/// Returns the plan of two nodes on this computer, with their installation folders in `folder`. The
+/// plan has no product pack yet, and its ports are those of useFreePorts().
+ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder);
+
+/// Returns false if the user has pointed `plan` to a database server, a repository or an
+/// installation folder that does not belong to the sandbox in `folder`.
+bool isSandboxPlan(const ClusterPlan &plan, const QString &folder);
+
+/// Moves the database server, the Subversion server and the nodes of a sandbox to other ports if
+/// theirs are in use on this computer.
+void useFreePorts(ClusterPlan &plan, const ProductProfile &profile);
+
+} // namespace das

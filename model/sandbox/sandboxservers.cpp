@@ -1,0 +1,116 @@
+#include "sandbox/sandboxservers.h"
+
+#include "sandbox/mariadb.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QUrl>
+
+#include <array>
+
+namespace das {
+
+namespace {
+
+struct RequiredProgram {
+    QLatin1StringView name;
+    QLatin1StringView debianPackage;
+};
+
+/// Unlike mariadb-server, these packages do not install a system service.
+constexpr std::array kSandboxPrograms{
+    RequiredProgram{"mariadbd"_L1, "mariadb-server-core"_L1},
+    RequiredProgram{"mariadb-install-db"_L1, "mariadb-server-core"_L1},
+    RequiredProgram{"my_print_defaults"_L1, "mariadb-client-core"_L1},
+    RequiredProgram{"svnserve"_L1, "subversion"_L1},
+    RequiredProgram{"svnadmin"_L1, "subversion"_L1}};
+
+QString sandboxSqlString(QString text)
+{
+    return u'\'' + text.replace(u'\\', u"\\\\"_s).replace(u'\'', u"''"_s) + u'\'';
+}
+
+/// Returns the statements that create the user, with all privileges on every database.
+QByteArray databaseUserSql(const ClusterWork &work)
+{
+    return u"CREATE OR REPLACE USER %1 IDENTIFIED BY %2;\nGRANT ALL ON `%`.* TO %1;\n"_s
+        .arg(sandboxSqlString(work.plan.connection().user),
+             sandboxSqlString(work.secrets.value(kDatabasePasswordName)))
+        .toUtf8();
+}
+
+Result<> createSandboxRepository(const QString &path, const CancelCheck &isCancelled)
+{
+    if (QFile::exists(path + u"/format"_s)) // svnadmin writes this file last.
+        return {};
+    QDir(path).removeRecursively();
+    return runToCompletion(u"svnadmin"_s, {u"create"_s, path}, isCancelled);
+}
+
+} // namespace
+
+Result<> checkSandboxPrograms()
+{
+    QStringList programs;
+    QStringList packages;
+    for (const auto &[name, debianPackage] : kSandboxPrograms) {
+        if (findProgram(name).isEmpty()) {
+            programs.append(name);
+            packages.append(debianPackage);
+        }
+    }
+    if (programs.isEmpty())
+        return {};
+    packages.removeDuplicates();
+    return fail(Text::tr("The sandbox needs these programs: %1. On Debian, install them with: %2")
+                    .arg(programs.join(u", "_s), u"sudo apt install "_s + packages.join(u' ')));
+}
+
+Result<> startSandboxDatabase(LocalServer &server, const QString &folder, const ClusterWork &work,
+                              const CancelCheck &isCancelled)
+{
+    const QString dataFolder = folder + u"/mariadb"_s;
+    const QString userFile = folder + u"/user.sql"_s;
+    ServerCommand command =
+        mariaDbCommand(dataFolder, work.plan.connection().port, folder + u"/mariadb.log"_s);
+    command.arguments += {u"--init-file="_s + userFile, u"--max-connections=1000"_s};
+    const Result<> started =
+        createMariaDbData(dataFolder, {}, isCancelled)
+            .and_then([&] { return writeFile(userFile, databaseUserSql(work), kPrivateFileMode); })
+            .and_then([&] { return server.start(command, isCancelled); });
+    QFile::remove(userFile);
+    return started;
+}
+
+Result<> startSandboxSubversion(LocalServer &server, const QString &folder, const ClusterWork &work,
+                                const CancelCheck &isCancelled)
+{
+    const QString root = folder + u"/svn"_s;
+    const QString repository = root + u"/artifacts"_s;
+    const QByteArray settings = "[general]\nanon-access = none\npassword-db = passwd\n";
+    const QString users = u"[users]\n%1 = %2\n"_s.arg(work.plan.deploymentSync.user,
+                                                      work.secrets.value(kSvnPasswordName));
+    const int port = QUrl(work.plan.deploymentSync.url).port();
+    const QStringList arguments{u"--daemon"_s,
+                                u"--foreground"_s,
+                                u"--threads"_s,
+                                u"--listen-host=127.0.0.1"_s,
+                                u"--root"_s,
+                                root,
+                                u"--listen-port=%1"_s.arg(port)};
+    QDir().mkpath(root);
+    return createSandboxRepository(repository, isCancelled)
+        .and_then([&] {
+            return writeFile(repository + u"/conf/svnserve.conf"_s, settings, kPrivateFileMode);
+        })
+        .and_then([&] {
+            return writeFile(repository + u"/conf/passwd"_s, users.toUtf8(), kPrivateFileMode);
+        })
+        .and_then([&] {
+            return server.start({u"svnserve"_s, arguments, port, folder + u"/svnserve.log"_s, true},
+                                isCancelled);
+        });
+}
+
+} // namespace das

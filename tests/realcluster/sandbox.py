@@ -1,0 +1,41 @@
+"""The scenario of `das-setup sandbox`, which starts its own database server, Subversion server and nodes on this computer."""
+import os
+import subprocess
+from pathlib import Path
+
+from checks import expect, expect_eventually, wait_for
+from hosts import read_log
+
+
+class Sandbox:
+    STEPS = ('start_nodes', 'kill_program')
+    NEEDS_EVENTS = False
+
+    def __init__(self, program, store, pack, folder):
+        subprocess.run(['ip', 'link', 'set', 'lo', 'up'], check=True)
+        self.folder = folder / 'sandbox'
+        self.output = folder / 'das-setup.log'
+        environment = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(folder),
+                       'JAVA_HOME': str(store.java), 'XDG_DATA_HOME': str(store.folder)}
+        with self.output.open('w') as output:
+            self.process = subprocess.Popen([program, 'sandbox', self.folder, '--pack', pack], env=environment,
+                                            stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT)
+
+    def processes(self):
+        """Returns the command lines of the processes that mention the folder of the sandbox."""
+        listing = subprocess.run(['ps', '-e', '-ww', '-o', 'args='], check=True, text=True, capture_output=True).stdout
+        return [line[:200] for line in listing.splitlines() if str(self.folder) in line]
+
+    def log(self, node):
+        return read_log(Path(self.folder, node, 'repository/logs/wso2carbon.log'))
+
+    def start_nodes(self):
+        wait_for('the sandbox is ready or has ended', lambda: self.process.poll() is not None or 'Ctrl-C' in self.output.read_text())
+        expect('das-setup reports that the nodes have started', 'The nodes have started' in self.output.read_text(), self.output.read_text())
+        expect_eventually('node1 sees node2', lambda: self.log('node1'), lambda log: 'Member joined' in log)
+        expect_eventually('node2 has started', lambda: self.log('node2'), lambda log: 'WSO2 Carbon started in' in log)
+
+    def kill_program(self):
+        self.process.kill()
+        self.process.wait()
+        expect_eventually('all servers end after das-setup was killed', self.processes, lambda processes: not processes)

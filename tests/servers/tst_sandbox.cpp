@@ -1,0 +1,190 @@
+#include "plan/planjson.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/serverprocess.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QScopeGuard>
+#include <QTcpServer>
+
+#include <unistd.h>
+
+#include <csignal>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+namespace {
+
+constexpr int kHangTimeoutMs = 240'000;
+
+QByteArray contentOf(const QString &path)
+{
+    return readFile(path).value_or(QByteArray());
+}
+
+/// Returns the command lines of all processes that mention `text`.
+QList<QByteArray> commandLinesWith(const QString &text)
+{
+    QList<QByteArray> commandLines;
+    for (const QString &process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
+        const QByteArray commandLine = contentOf(u"/proc/%1/cmdline"_s.arg(process));
+        if (commandLine.contains(text.toUtf8()))
+            commandLines.append(commandLine);
+    }
+    return commandLines;
+}
+
+/// Runs `das-setup sandbox` as a process.
+class SandboxProcess : public QProcess {
+public:
+    /// Returns false if the program ends before the sandbox is ready.
+    bool startAndWait(const QString &folder)
+    {
+        setProcessChannelMode(MergedChannels);
+        start(QStringLiteral(DAS_SETUP_PROGRAM), {u"sandbox"_s, folder});
+        while (!output.contains("Ctrl-C") && waitForReadyRead(kHangTimeoutMs))
+            output += readAll();
+        return output.contains("Ctrl-C");
+    }
+
+    QByteArray output;
+};
+
+} // namespace
+
+class TestSandbox : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_parent;
+    QString m_folder = m_parent.filePath(u"sandbox"_s);
+    QString m_planFile = m_folder + u"/sandbox.dasplan"_s;
+    QString m_secretsFile = m_folder + u"/secrets.json"_s;
+
+    ClusterPlan plan() const
+    {
+        return planFromJson(contentOf(m_planFile), {}).value_or(ClusterPlan());
+    }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("mariadbd");
+        DAS_NEEDS_PROGRAM("svnserve");
+    }
+
+    void connections_pass_and_folders_are_deployed()
+    {
+        SandboxProcess sandbox;
+        QVERIFY2(sandbox.startAndWait(m_folder), sandbox.output.constData());
+        QVERIFY(sandbox.output.contains("contains no server"));
+
+        const test::CliRun tested =
+            test::runCliCommand({u"test"_s, m_planFile, u"--secrets"_s, m_secretsFile, u"--json"_s,
+                                 u"--timeout=60"_s, u"--only=databases,svn"_s});
+        const QJsonArray reports = QJsonDocument::fromJson(tested.out).array();
+        QVERIFY2(reports.size() > 8, tested.err.constData());
+        for (const QJsonValue report : reports)
+            QVERIFY2(report[u"status"_s] == "passed"_L1 || report[u"status"_s] == "skipped"_L1,
+                     tested.out.constData());
+        const test::CliRun checked = test::runCliCommand({u"check"_s, m_planFile});
+        QVERIFY2(checked.exitCode == 0 && !checked.out.contains("warning  "),
+                 checked.out.constData());
+        QVERIFY(contentOf(m_folder + u"/node2/repository/conf/axis2/axis2.xml"_s)
+                    .contains("sandbox.domain"));
+
+        QCOMPARE(QFile::permissions(m_secretsFile) & 0x77, QFile::Permissions());
+        const QJsonObject secrets = QJsonDocument::fromJson(contentOf(m_secretsFile)).object();
+        QCOMPARE(secrets.size(), 2);
+        for (const QJsonValue password : secrets) {
+            QVERIFY(password.toString().size() > 15);
+            QVERIFY(commandLinesWith(password.toString()).isEmpty());
+            QVERIFY(
+                !(sandbox.output + contentOf(m_planFile)).contains(password.toString().toUtf8()));
+        }
+
+        const test::CliRun second = test::runCliCommand({u"sandbox"_s, m_folder, u"--once"_s});
+        QVERIFY2(second.exitCode == 3 && second.err.contains("already running"),
+                 second.err.constData());
+
+        ::kill(pid_t(sandbox.processId()), SIGINT);
+        QVERIFY(sandbox.waitForFinished(kHangTimeoutMs));
+        QCOMPARE(sandbox.exitCode(), 0);
+        QCOMPARE(commandLinesWith(m_folder), QList<QByteArray>());
+    }
+
+    void servers_end_when_the_program_is_killed()
+    {
+        SandboxProcess sandbox;
+        QVERIFY2(sandbox.startAndWait(m_folder), sandbox.output.constData());
+        QCOMPARE(commandLinesWith(m_folder + u"/servers"_s).size(), 2);
+        sandbox.kill();
+        QVERIFY(sandbox.waitForFinished());
+        QTRY_COMPARE_WITH_TIMEOUT(commandLinesWith(m_folder), QList<QByteArray>(), kHangTimeoutMs);
+    }
+
+    void restart_keeps_passwords_and_edits_and_avoids_a_taken_port()
+    {
+        const QStringList command{u"sandbox"_s, m_folder, u"--once"_s};
+        if (!QFile::exists(m_planFile))
+            QCOMPARE(test::runCliCommand(command).exitCode, 0);
+        ClusterPlan edited = plan();
+        edited.cluster.domain = u"edited.domain"_s;
+        QVERIFY_OK(writeFile(m_planFile, planToJson(edited), kPublicFileMode));
+        const QByteArray secrets = contentOf(m_secretsFile);
+        QTcpServer otherProgram;
+        QVERIFY(otherProgram.listen(QHostAddress::LocalHost, quint16(edited.connection().port)));
+
+        const test::CliRun run = test::runCliCommand(command);
+        QVERIFY2(run.exitCode == 0, run.err.constData());
+        QCOMPARE(contentOf(m_secretsFile), secrets);
+        QCOMPARE(plan().cluster.domain, edited.cluster.domain);
+        QVERIFY(plan().connection().port != edited.connection().port);
+        QVERIFY(contentOf(m_folder + u"/node1/repository/conf/datasources/master-datasources.xml"_s)
+                    .contains(':' + QByteArray::number(plan().connection().port)));
+
+        edited.connection().host = u"192.0.2.53"_s;
+        QVERIFY_OK(writeFile(m_planFile, planToJson(edited), kPublicFileMode));
+        QVERIFY(test::runCliCommand(command).err.contains("outside the sandbox"));
+        QCOMPARE(plan(), edited);
+    }
+
+    void folder_with_other_files_is_left_alone()
+    {
+        const QTemporaryDir folder;
+        QVERIFY_OK(writeFile(folder.filePath(u"secrets.json"_s), "mine", kPrivateFileMode));
+        const test::CliRun run = test::runCliCommand({u"sandbox"_s, folder.path(), u"--once"_s});
+        QVERIFY2(run.exitCode == 3 && run.err.contains("is not empty"), run.err.constData());
+        QCOMPARE(QDir(folder.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
+                 QStringList{u"secrets.json"_s});
+    }
+
+    void path_with_a_space_is_rejected_before_a_server_starts()
+    {
+        const test::CliRun run = test::runCliCommand({u"sandbox"_s, m_parent.filePath(u"a b"_s)});
+        QVERIFY2(run.exitCode == 3 && run.err.contains("has a space"), run.err.constData());
+        QVERIFY(!run.err.contains("MariaDB"));
+    }
+
+    void missing_program_is_reported_with_its_package()
+    {
+        const QTemporaryDir folder;
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", folder.path().toUtf8());
+        const test::CliRun run = test::runCliCommand({u"sandbox"_s, folder.filePath(u"new"_s)});
+        QCOMPARE(run.exitCode, 3);
+        QVERIFY2(run.err.contains("svnserve") && run.err.contains("apt install") &&
+                     run.err.contains("subversion"),
+                 run.err.constData());
+        QVERIFY(QDir(folder.path()).isEmpty());
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestSandbox)
+#include "tst_sandbox.moc"
