@@ -4,6 +4,7 @@
 #include "plan/secrets.h"
 #include "session/plansession.h"
 #include "session/rememberedpasswords.h"
+#include "session/sandboxrun.h"
 #include "session/startplan.h"
 #include "steps/stepnames.h"
 #include "support/text.h"
@@ -163,6 +164,8 @@ int main(int argc, char *argv[])
         if (!parser.isSet(pageOptionName))
             wizard.showOpenedPlan();
         wizard.offerRecovery();
+        if (const QString folder = parser.value(u"sandbox"_s); !folder.isEmpty())
+            das::SandboxRun::of(session).start(folder);
     });
     wizard.show();
     return QApplication::exec();

@@ -89,6 +89,7 @@ add_library(das_wizard STATIC
     session/plansession.cpp
     session/recentplans.cpp
     session/rememberedpasswords.cpp
+    session/sandboxrun.cpp
     session/startplan.cpp
     start/importissues.cpp
     start/patternpicture.cpp
@@ -141,6 +142,7 @@ add_library(das_wizard STATIC
     window/allissues.cpp
     window/pagetable.cpp
     window/planfiles.cpp
+    window/sandboxbanner.cpp
     window/setupwizard.cpp
     window/wizardactions.cpp
     window/wizardfooter.cpp
@@ -149,7 +151,7 @@ add_library(das_wizard STATIC
     window/wizardwindow.cpp
 )
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_wizard PUBLIC das_probe das_keyring Qt6::Widgets PRIVATE das_options das_resources
+target_link_libraries(das_wizard PUBLIC das_sandbox das_keyring Qt6::Widgets PRIVATE das_options das_resources
                       Qt6::Concurrent Qt6::Svg)
 target_precompile_headers(das_wizard PRIVATE
     <QApplication> <QBoxLayout> <QHash> <QLabel> <QList> <QPainter> <QString> <QStringList> <QWidget>

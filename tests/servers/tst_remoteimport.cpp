@@ -136,8 +136,7 @@ private slots:
     void window_imports_remotely_and_shows_changes_without_a_pack()
     {
         forgetHosts();
-        test::WizardDriver driver(
-            createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
+        test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
         driver.click(u"readClusterButton"_s);
         driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(address());
         driver.saveScreenshot(u"start-import-address"_s);

@@ -2,6 +2,7 @@
 #include "databases/databasemodel.h"
 #include "databases/databasespage.h"
 #include "plan/planjson.h"
+#include "plan/sampleplan.h"
 #include "session/startplan.h"
 #include "support/pagetest.h"
 #include "support/scriptedprobes.h"
@@ -547,8 +548,7 @@ void TestDatabasesPage::empty_host_is_not_an_error_until_it_was_edited()
 
 void TestDatabasesPage::host_field_has_the_initial_focus()
 {
-    test::WizardDriver driver(
-        createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
+    test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
     QApplication::setActiveWindow(&driver.wizard());
     QVERIFY(driver.wizard().goToStep(u"databases"_s));
     QTRY_COMPARE(QApplication::focusWidget(), driver.find(u"mysqlHostEdit"_s));

@@ -1,6 +1,7 @@
 #include "export/samplepackzip.h"
 #include "pack/packsource.h"
 #include "page/planpage.h"
+#include "plan/sampleplan.h"
 #include "product/packinspection.h"
 #include "profile/profilecatalog.h"
 #include "session/startplan.h"
@@ -26,7 +27,7 @@ namespace {
 
 ClusterPlan planFor(const QString &product, const QString &source = {})
 {
-    ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, true, product);
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, product);
     plan.source = source;
     return plan;
 }
@@ -59,11 +60,6 @@ QString samplePackWith(const test::TemporarySettings &files, const QStringList &
     return folder;
 }
 
-bool isSeen(const QWidget *widget)
-{
-    return widget != nullptr && !widget->isHidden();
-}
-
 /// What the view says at the moment; of widgets that are about to be deleted, nothing.
 QStringList seenTexts(test::WizardDriver &driver, const QString &name)
 {
@@ -86,8 +82,6 @@ private slots:
     void typing_a_path_is_one_undo_step();
     void zip_can_be_dropped();
     void plan_file_is_not_taken_as_a_pack();
-    void sample_pack_is_written_beside_the_plan();
-    void sample_pack_without_a_plan_file_goes_to_the_data_folder();
     void unusable_pack_disables_next_data();
     void unusable_pack_disables_next();
     void pack_without_a_version_asks_for_the_version();
@@ -158,27 +152,6 @@ void TestPackChoice::plan_file_is_not_taken_as_a_pack()
     QVERIFY(driver.find<QLineEdit>(u"sourceEdit"_s)->text().isEmpty());
 }
 
-void TestPackChoice::sample_pack_is_written_beside_the_plan()
-{
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY_OK(driver.session().save(driver.files().path(u"orders.dasplan"_s)));
-    driver.click(u"samplePackButton"_s);
-    const QString expected = driver.files().path(u"wso2das-3.0.0-sample.zip"_s);
-    QCOMPARE(driver.session().plan().source, expected);
-    QVERIFY(QFileInfo::exists(expected));
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
-    QVERIFY(!isSeen(driver.find(u"samplePackButton"_s)));
-}
-
-void TestPackChoice::sample_pack_without_a_plan_file_goes_to_the_data_folder()
-{
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    driver.click(u"samplePackButton"_s);
-    QVERIFY(QFileInfo(driver.session().plan().source).isAbsolute());
-    QVERIFY(QFileInfo::exists(driver.session().plan().source));
-    QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
-}
-
 void TestPackChoice::unusable_pack_disables_next_data()
 {
     QTest::addColumn<QString>("versionLine"); // empty: a zip that is none
@@ -238,7 +211,6 @@ void TestPackChoice::missing_pack_is_a_warning()
                  QStringList{u"/nowhere/wso2das-3.1.0.zip does not exist"_s});
     QVERIFY(driver.isNextEnabled());
     QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Warning);
-    QVERIFY(isSeen(driver.find(u"samplePackButton"_s)));
 }
 
 void TestPackChoice::window_can_close_during_a_pack_survey()

@@ -126,7 +126,7 @@ private slots:
     void value_not_yet_entered_is_missing_and_not_an_error()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
+        session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
         QCOMPARE(countIssues(session.issues()).errors, 0);
         const auto isMissing = [&session](const QString &where) {
             return std::ranges::any_of(session.missingValueIssues(), [&where](const Issue &issue) {
@@ -153,7 +153,7 @@ private slots:
     void derived_values_update_until_they_are_edited()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
+        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const auto change = [&session](const PlanSession::PlanEdit &what) {
             session.update(u"x"_s, what);
         };
@@ -183,7 +183,7 @@ private slots:
         const test::TemporarySettings settings;
         const QString path = settings.path(u"orders.dasplan"_s);
         PlanSession begun;
-        begun.start(createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
+        begun.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         begun.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes[1].hostName = u"own"_s; });
         QVERIFY_OK(begun.save(path));
 
@@ -215,8 +215,7 @@ private slots:
     {
         const test::TemporarySettings settings;
         PlanSession session;
-        const ClusterPlan plan =
-            createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s);
+        const ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         session.start(plan, false, u"/srv/orders.dasplan"_s);
         session.update(u"x"_s, [](ClusterPlan &changed) { changed.nodes[0].id = u"intake"_s; });
         QCOMPARE(session.plan().nodes[0].home, plan.nodes[0].home); // it is there
@@ -225,7 +224,7 @@ private slots:
     void new_plan_uses_the_jars_found_on_this_computer()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
+        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const JarInfo driver{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
                              .kind = JarKind::ConnectorJ,
                              .version = QVersionNumber(5, 1, 49),
@@ -243,7 +242,7 @@ private slots:
     {
         const test::TemporarySettings settings;
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
+        session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
         QVERIFY_OK(session.save(settings.path(u"Orders cluster.dasplan"_s)));
         QCOMPARE(session.plan().cluster.domain, u"orders-cluster.das.domain"_s);
         QVERIFY(!session.isModified());
@@ -254,8 +253,8 @@ private slots:
     void plan_from_a_file_shows_missing_values_as_errors()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()),
-                      false, u"/srv/orders.dasplan"_s);
+        session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()), false,
+                      u"/srv/orders.dasplan"_s);
         QVERIFY(session.missingValueIssues().isEmpty());
         QVERIFY(countIssues(session.issues()).errors > 0);
     }

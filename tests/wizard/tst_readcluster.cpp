@@ -258,7 +258,7 @@ private slots:
 private:
     static ClusterPlan begun()
     {
-        return createInitialPlan(Pattern::FullyDistributed, false, defaultProductId());
+        return createInitialPlan(Pattern::FullyDistributed, defaultProductId());
     }
 
     static void read(WizardDriver &driver, const QStringList &homes)

@@ -3,6 +3,7 @@
 #include "export/runbook.h"
 #include "export/runbooksteps.h"
 #include "page/planpage.h"
+#include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "runbook/steprow.h"
 #include "session/startplan.h"
@@ -27,7 +28,7 @@ namespace {
 
 ClusterPlan samplePlanOf(Pattern pattern, const QString &product = u"wso2das-3.0.0"_s)
 {
-    return createInitialPlan(pattern, true, product);
+    return samplePlan(pattern, product);
 }
 
 QStringList titles(const QList<RunbookStep> &steps)
@@ -240,7 +241,7 @@ void TestRunbookPage::long_node_list_is_shown_as_one_text_block()
 
 void TestRunbookPage::page_without_nodes_links_to_the_nodes_page()
 {
-    test::WizardDriver driver(createInitialPlan(Pattern::Custom, false, u"wso2das-3.0.0"_s));
+    test::WizardDriver driver(createInitialPlan(Pattern::Custom, u"wso2das-3.0.0"_s));
     QVERIFY(goToPage(driver));
     QVERIFY(!driver.find<QPushButton>(u"saveRunbookButton"_s)->isEnabled());
     QSignalSpy asked(driver.wizard().page(u"next-steps"_s), &PlanPage::stepRequested);

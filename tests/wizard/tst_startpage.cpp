@@ -1,4 +1,5 @@
 #include "export/samplepackzip.h"
+#include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
@@ -9,7 +10,6 @@
 #include "support/wizarddriver.h"
 
 #include <QAbstractButton>
-#include <QCheckBox>
 #include <QComboBox>
 #include <QRadioButton>
 #include <QTableView>
@@ -21,9 +21,9 @@ namespace das {
 
 namespace {
 
-ClusterPlan begun(Pattern pattern, bool withSampleValues)
+ClusterPlan begun(Pattern pattern)
 {
-    return createInitialPlan(pattern, withSampleValues, defaultProductId());
+    return createInitialPlan(pattern, defaultProductId());
 }
 
 } // namespace
@@ -44,21 +44,19 @@ private slots:
     {
         QFETCH(const Pattern, pattern);
         QFETCH(const int, nodes);
-        const ClusterPlan plan = begun(pattern, false);
+        const ClusterPlan plan = begun(pattern);
         QCOMPARE(plan.nodes.size(), nodes);
         for (const NodePlan &node : plan.nodes) {
             QVERIFY(node.ip.isEmpty());
             QVERIFY(node.roles != Roles());
         }
         QVERIFY(isUneditedInitialPlan(plan));
-        QVERIFY(!isUneditedSamplePlan(plan));
-        QVERIFY(isUneditedSamplePlan(begun(pattern, true)));
     }
 
     void new_plan_uses_the_last_product()
     {
         const test::TemporarySettings settings;
-        QCOMPARE(createDefaultPlan(), begun(Pattern::FullyDistributed, false));
+        QCOMPARE(createDefaultPlan(), begun(Pattern::FullyDistributed));
         for (const ProductProfile &profile : builtInProfiles()) {
             rememberProduct(profile.id);
             QCOMPARE(createDefaultPlan().product, profile.id);
@@ -70,44 +68,45 @@ private slots:
 
     void card_of_the_current_pattern_is_selected()
     {
-        test::WizardDriver driver(begun(Pattern::MinimumHa, false));
+        test::WizardDriver driver(begun(Pattern::MinimumHa));
         QVERIFY(driver.find<QRadioButton>(u"minimum-haRadio"_s)->isChecked());
         QVERIFY(!driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
-        QVERIFY(!driver.find<QCheckBox>(u"sampleValuesCheck"_s)->isChecked());
         driver.saveScreenshot(u"start"_s);
     }
 
     void choosing_a_card_starts_a_plan_with_that_pattern()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         driver.click(u"minimum-haRadio"_s);
-        QCOMPARE(driver.session().plan(), begun(Pattern::MinimumHa, false));
+        QCOMPARE(driver.session().plan(), begun(Pattern::MinimumHa));
         QVERIFY(!driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
         driver.session().undoStack().undo();
-        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed, false));
+        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed));
         QVERIFY(driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
     }
 
     void whole_card_can_be_clicked()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         QWidget *card = driver.find(u"customRadio"_s)->parentWidget();
         QTest::mouseClick(card, Qt::LeftButton, {}, QPoint(card->width() / 2, 5));
         QCOMPARE(driver.session().plan().pattern, Pattern::Custom);
     }
 
-    void checkbox_adds_and_removes_the_sample_values()
+    void example_has_seven_nodes_and_a_readable_pack()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
-        driver.find<QCheckBox>(u"sampleValuesCheck"_s)->click();
-        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed, true));
-        driver.find<QCheckBox>(u"sampleValuesCheck"_s)->click();
-        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::MinimumHa));
+        driver.click(u"exampleButton"_s);
+        const ClusterPlan &plan = driver.session().plan();
+        QCOMPARE(plan.nodes.size(), 7);
+        QCOMPARE(plan.eventStore.kind, EventStoreKind::HBase);
+        QVERIFY_OK(openPack(plan.source));
+        QVERIFY(driver.step() != driver.wizard().stepIds().first());
     }
 
     void chosen_pack_is_kept_when_the_pattern_changes()
     {
-        ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, false, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.source = u"/packs/wso2das-3.1.0.zip"_s;
         test::WizardDriver driver(plan);
         driver.click(u"minimum-haRadio"_s);
@@ -117,10 +116,9 @@ private slots:
 
     void entered_values_are_never_replaced()
     {
-        ClusterPlan plan = begun(Pattern::FullyDistributed, true);
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, defaultProductId());
         plan.nodes[0].ip = u"10.0.0.1"_s;
         test::WizardDriver driver(plan);
-        QVERIFY(!driver.find<QCheckBox>(u"sampleValuesCheck"_s)->isEnabled());
         driver.click(u"customRadio"_s);
         plan.pattern = Pattern::Custom;
         QCOMPARE(driver.session().plan(), plan);
@@ -128,7 +126,7 @@ private slots:
 
     void product_is_chosen_by_name_and_version()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         auto *product = driver.find<QComboBox>(u"productCombo"_s);
         auto *version = driver.find<QComboBox>(u"versionCombo"_s);
         QCOMPARE(product->currentText(), u"Data Analytics Server"_s);
@@ -138,19 +136,19 @@ private slots:
         QCOMPARE(product->currentText(), u"API Manager Analytics"_s);
         // Its newest version, and the pattern that it has.
         QCOMPARE(driver.session().plan(),
-                 createInitialPlan(Pattern::MinimumHa, false, u"wso2am-analytics-2.2.0"_s));
+                 createInitialPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());
         version->setFocus();
         QTest::keyClick(version, Qt::Key_End);
         QCOMPARE(driver.session().plan().product, u"wso2am-analytics-2.0.0"_s);
         driver.session().undoStack().undo();
         driver.session().undoStack().undo();
-        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed, false));
+        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed));
     }
 
     void every_product_can_be_chosen()
     {
-        test::WizardDriver driver(begun(Pattern::Custom, false));
+        test::WizardDriver driver(begun(Pattern::Custom));
         auto *version = driver.find<QComboBox>(u"versionCombo"_s);
         for (const ProductProfile &profile : builtInProfiles()) {
             driver.session().update(u"x"_s, [&](ClusterPlan &plan) { plan.product = profile.id; });
@@ -161,11 +159,11 @@ private slots:
 
     void changing_the_product_keeps_what_was_chosen_or_typed()
     {
-        ClusterPlan plan = begun(Pattern::Custom, false);
+        ClusterPlan plan = begun(Pattern::Custom);
         changeProduct(plan, u"wso2ei-6.3.0"_s);
-        QCOMPARE(plan, createInitialPlan(Pattern::Custom, false, u"wso2ei-6.3.0"_s));
+        QCOMPARE(plan, createInitialPlan(Pattern::Custom, u"wso2ei-6.3.0"_s));
 
-        plan = begun(Pattern::FullyDistributed, true);
+        plan = samplePlan(Pattern::FullyDistributed, defaultProductId());
         plan.nodes[0].ip = u"10.0.0.1"_s;
         ClusterPlan expected = plan;
         expected.product = u"wso2das-3.0.1"_s;
@@ -175,7 +173,7 @@ private slots:
 
     void chosen_pack_sets_the_product()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
         QVERIFY_OK(zip);
         driver.dialogs().path = *zip;
@@ -188,7 +186,7 @@ private slots:
 
     void unusable_pack_asks_for_another_one()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"pack.zip"_s);
         QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFileMode));
         driver.dialogs().path = path;
@@ -198,7 +196,7 @@ private slots:
 
     void recent_plan_is_opened()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"orders.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
@@ -228,12 +226,13 @@ private slots:
 
     void open_button_asks_for_a_file()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
+        test::WizardDriver driver(begun(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"orders.dasplan"_s);
-        QVERIFY_OK(writeFile(path, planToJson(begun(Pattern::Custom, true)), kPublicFileMode));
+        QVERIFY_OK(writeFile(path, planToJson(samplePlan(Pattern::Custom, defaultProductId())),
+                             kPublicFileMode));
         driver.dialogs().path = path;
         driver.click(u"openPlanButton"_s);
-        QCOMPARE(driver.session().plan(), begun(Pattern::Custom, true));
+        QCOMPARE(driver.session().plan(), samplePlan(Pattern::Custom, defaultProductId()));
         QCOMPARE(recentPlanPaths(), QStringList{path});
     }
 };

@@ -62,7 +62,7 @@ private:
 void WholeWayTest::initTestCase()
 {
     m_person = std::make_unique<SimulatedUser>(
-        createInitialPlan(Pattern::FullyDistributed, false, defaultProductId()));
+        createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
     const QString folder = m_person->path(u"sample"_s);
     QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
     const Result<QByteArray> bytes = readFile(folder + u"/sample.dasplan"_s);

@@ -1,6 +1,5 @@
 #include "product/packchoice.h"
 
-#include "export/samplepackzip.h"
 #include "look/icons.h"
 #include "product/packview.h"
 #include "session/startplan.h"
@@ -11,12 +10,10 @@
 
 #include <QAction>
 #include <QDir>
-#include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QStandardPaths>
 #include <QUrl>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -130,12 +127,9 @@ QLayout *PackChoice::createPackPathRow()
         QPushButton *button = newButton(text, name);
         connect(button, &QPushButton::clicked, this, onClicked);
         buttons->addWidget(button);
-        return button;
     };
     addButton(tr("Choose &zip..."), u"chooseZipButton"_s, &PackChoice::chooseFile);
     addButton(tr("Choose folder..."), u"chooseFolderButton"_s, &PackChoice::chooseFolder);
-    m_sampleButton = addButton(tr("Use sample"), u"samplePackButton"_s, &PackChoice::useSamplePack);
-    m_sampleButton->setToolTip(tr("To try DAS Setup without a product pack, use the sample pack."));
     auto *row = new WrappingRow(1.0 / 2);
     row->addLayout(pathLayout, 1);
     row->addLayout(buttons);
@@ -152,18 +146,6 @@ void PackChoice::chooseFolder()
 {
     m_page.dialogs().chooseFolder(tr("Choose the folder of the product pack"), u"packs"_s,
                                   [this](const QString &path) { choosePack(path); });
-}
-
-void PackChoice::useSamplePack()
-{
-    const QString folder = m_session.filePath().isEmpty()
-                               ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
-                               : QFileInfo(m_session.filePath()).absolutePath();
-    const Result<QString> path = writeSamplePack(folder);
-    if (path)
-        choosePack(*path);
-    else
-        m_page.dialogs().showError(tr("Cannot create the sample pack"), path.error());
 }
 
 void PackChoice::choosePack(const QString &path)
@@ -256,7 +238,6 @@ void PackChoice::showInspectionState()
         m_pathEdit->setAccessibleDescription(m_statusIconAction->text());
     }
     updatePackView();
-    m_sampleButton->setVisible(m_inspection ? !m_inspection->survey : m_inspectedPath.isEmpty());
 }
 
 QList<Issue> PackChoice::packIssues() const

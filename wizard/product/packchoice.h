@@ -13,7 +13,6 @@
 
 class QAction;
 class QLineEdit;
-class QPushButton;
 
 namespace das {
 
@@ -43,7 +42,6 @@ private:
     const ClusterPlan &plan() const { return m_session.plan(); }
     void chooseFile();
     void chooseFolder();
-    void useSamplePack();
     void onPathTyped(const QString &text);
     /// Inspects the plan's pack if its path differs from the path of the latest inspection.
     void inspectIfPathChanged();
@@ -60,7 +58,6 @@ private:
     QLineEdit *m_pathEdit = nullptr;
     /// The icon in the path field that shows whether the product pack is recognised.
     QAction *m_statusIconAction = nullptr;
-    QPushButton *m_sampleButton = nullptr;
     PackView *m_packView = nullptr;
     QTimer m_typingDelayTimer; ///< Delays the inspection until the user pauses typing.
     /// Delays the "Reading" message, so that it does not flash up when the pack is read quickly.

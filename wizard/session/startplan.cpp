@@ -6,8 +6,6 @@
 
 #include <QSettings>
 
-#include <array>
-
 namespace das {
 
 namespace {
@@ -22,18 +20,6 @@ void copyJarSettings(const ClusterPlan &previousPlan, ClusterPlan &plan)
     plan.deploymentSync.clientJars = previousPlan.deploymentSync.clientJars;
 }
 
-bool matchesAnyInitialPlan(const ClusterPlan &plan, bool withSampleValues)
-{
-    constexpr std::array kAllPatterns{Pattern::FullyDistributed, Pattern::MinimumHa,
-                                      Pattern::Custom};
-    return std::ranges::any_of(kAllPatterns, [&](Pattern pattern) {
-        ClusterPlan uneditedPlan = createInitialPlan(pattern, withSampleValues, plan.product);
-        uneditedPlan.source = plan.source;
-        copyJarSettings(plan, uneditedPlan);
-        return uneditedPlan == plan;
-    });
-}
-
 /// Returns the deployment patterns that the product supports, with the default pattern first.
 QList<Pattern> supportedPatterns(const QString &productId)
 {
@@ -44,25 +30,19 @@ QList<Pattern> supportedPatterns(const QString &productId)
 /// Creates a fresh plan, and copies into it the jar paths and the product pack that the user chose
 /// in `previousPlan`.
 ClusterPlan createPlanKeepingFiles(const ClusterPlan &previousPlan, const QString &productId,
-                                   Pattern pattern, bool withSampleValues)
+                                   Pattern pattern)
 {
-    ClusterPlan plan = createInitialPlan(pattern, withSampleValues, productId);
+    ClusterPlan plan = createInitialPlan(pattern, productId);
     copyJarSettings(previousPlan, plan);
-    const bool isPackUserChosen =
-        !previousPlan.source.isEmpty() &&
-        previousPlan.source != samplePlan(previousPlan.pattern, previousPlan.product).source;
-    if (isPackUserChosen)
-        plan.source = previousPlan.source;
+    plan.source = previousPlan.source;
     return plan;
 }
 
 } // namespace
 
-ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QString &productId)
+ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
 {
-    ClusterPlan sample = samplePlan(pattern, productId);
-    if (withSampleValues)
-        return sample;
+    const ClusterPlan sample = samplePlan(pattern, productId);
     ClusterPlan plan;
     plan.product = productId;
     plan.pattern = pattern;
@@ -90,10 +70,9 @@ ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QStr
     return plan;
 }
 
-ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern,
-                                   bool withSampleValues)
+ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern)
 {
-    return createPlanKeepingFiles(previousPlan, previousPlan.product, pattern, withSampleValues);
+    return createPlanKeepingFiles(previousPlan, previousPlan.product, pattern);
 }
 
 void changeProduct(ClusterPlan &plan, const QString &productId)
@@ -105,19 +84,13 @@ void changeProduct(ClusterPlan &plan, const QString &productId)
     const QList<Pattern> patterns = supportedPatterns(productId);
     const bool isPatternUserChosen = plan.pattern != supportedPatterns(plan.product).first();
     const bool shouldKeepPattern = isPatternUserChosen && patterns.contains(plan.pattern);
-    plan =
-        createPlanKeepingFiles(plan, productId, shouldKeepPattern ? plan.pattern : patterns.first(),
-                               isUneditedSamplePlan(plan));
+    plan = createPlanKeepingFiles(plan, productId,
+                                  shouldKeepPattern ? plan.pattern : patterns.first());
 }
 
 bool isUneditedInitialPlan(const ClusterPlan &plan)
 {
-    return matchesAnyInitialPlan(plan, false) || matchesAnyInitialPlan(plan, true);
-}
-
-bool isUneditedSamplePlan(const ClusterPlan &plan)
-{
-    return matchesAnyInitialPlan(plan, true);
+    return plan == recreatePlanForPattern(plan, plan.pattern);
 }
 
 QString defaultProductId()
@@ -131,8 +104,7 @@ ClusterPlan createDefaultPlan()
     // The default deployment pattern is hard-coded here instead of being read from the product
     // profile, because loading the profiles would delay the appearance of the window.
     const bool isDas = productId.startsWith("wso2das-"_L1);
-    return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, false,
-                             productId);
+    return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
 }
 
 void rememberProduct(const QString &productId)

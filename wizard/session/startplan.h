@@ -5,14 +5,12 @@
 namespace das {
 
 /// Creates the plan that the user starts from, with the nodes and roles of a deployment pattern.
-/// Addresses and hosts are filled with examples if `withSampleValues` is true, and are otherwise
-/// left empty. Without examples, the Custom pattern has no nodes.
-ClusterPlan createInitialPlan(Pattern pattern, bool withSampleValues, const QString &productId);
+/// Addresses and hosts are left empty, and the Custom pattern has no nodes.
+ClusterPlan createInitialPlan(Pattern pattern, const QString &productId);
 
 /// Creates a fresh plan for another deployment pattern. Only the product version, the chosen
 /// product pack and the jar paths are copied from `previousPlan`.
-ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern,
-                                   bool withSampleValues);
+ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern);
 
 /// Switches the plan to another product version. An unedited plan is reset to the defaults of that
 /// version. The deployment pattern that the user chose is kept if the version supports it.
@@ -21,8 +19,6 @@ void changeProduct(ClusterPlan &plan, const QString &productId);
 /// Returns whether the plan still has its initial values. Choosing a product pack or jars does not
 /// count as an edit.
 bool isUneditedInitialPlan(const ClusterPlan &plan);
-/// Returns whether the plan is a sample plan whose example values the user has not edited.
-bool isUneditedSamplePlan(const ClusterPlan &plan);
 
 /// Returns the ID of the product that new plans use until rememberProduct() has saved one.
 QString defaultProductId();

@@ -1,8 +1,12 @@
 #include "start/startpage.h"
 
+#include "export/samplepackzip.h"
+#include "pack/jardownloads.h"
+#include "plan/sampleplan.h"
 #include "product/packchoice.h"
 #include "profile/productprofile.h"
 #include "session/recentplans.h"
+#include "session/sandboxrun.h"
 #include "session/startplan.h"
 #include "start/importissues.h"
 #include "start/patternpicture.h"
@@ -18,7 +22,7 @@
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"
 
-#include <QCheckBox>
+#include <QDir>
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -26,6 +30,7 @@
 #include <QMimeData>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QStandardPaths>
 #include <QUrl>
 #include <QVBoxLayout>
 
@@ -51,11 +56,6 @@ StartPage::StartPage(PlanSession &session)
     body()->addSpacing(grid.lines(4.3)); // until addRest()
     body()->addSpacing(grid.lines(1.0 / 2));
     addCards();
-    body()->addSpacing(grid.lines(2.0 / 5));
-    m_sample = new QCheckBox(tr("Fill in &sample values (7 nodes)"));
-    m_sample->setObjectName(u"sampleValuesCheck"_s);
-    connect(m_sample, &QCheckBox::clicked, this, &StartPage::fillIn);
-    body()->addWidget(m_sample);
     body()->addStretch(1);
     connect(&session, &PlanSession::issuesChanged, this, &StartPage::addRest);
     addRest();
@@ -87,8 +87,7 @@ QString StartPage::helpText() const
               "its node ID. You can plan without a pack, but not create bundles.") +
            u"\n\n"_s +
            tr("Choose the product on the nodes and how the roles are spread over them. You can "
-              "change everything later. The sample values come from WSO2's seven-node guide; use "
-              "them only to try DAS Setup. A plan is one file without passwords. Open plan opens a "
+              "change everything later. A plan is one file without passwords. Open plan opens a "
               "saved plan. Import existing cluster creates a plan from installation folders that "
               "were configured by hand, and lists their differences. Another pattern does not "
               "overwrite the values that you have entered.");
@@ -112,15 +111,6 @@ void StartPage::load(const ClusterPlan &plan)
             isThere ? QString()
                     : tr("%1 does not support this deployment pattern.").arg(profile->title));
     }
-    const bool isOpen = !session().isValidationDeferred() && isUneditedInitialPlan(plan);
-    m_sample->setEnabled(isOpen);
-    setHelp(*m_sample, isOpen ? tr("Enters the nodes and hosts of WSO2's guide, to try DAS Setup.")
-                              : tr("The plan contains your own values."));
-    if (isOpen)
-        m_sample->setChecked(isUneditedSamplePlan(plan));
-    m_sample->setText(plan.pattern == Pattern::FullyDistributed
-                          ? tr("Fill in &sample values (7 nodes)")
-                          : tr("Fill in &sample values"));
 }
 
 void StartPage::showEvent(QShowEvent *event)
@@ -160,7 +150,8 @@ void StartPage::addRest()
         return;
     delete body()->takeAt(body()->count() - 1);
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
-    body()->addSpacing(Grid(this).lines(1.25));
+    body()->addSpacing(Grid(this).lines(1.0 / 2));
+    addTrialButtons();
     addReading();
     addRecentPlans();
     body()->addStretch(1);
@@ -207,6 +198,35 @@ void StartPage::addCards()
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
+void StartPage::addTrialButtons()
+{
+    QPushButton *sandbox =
+        newButton(tr("&Try it on this computer"), u"sandboxButton"_s, u"server"_s);
+    setHelp(*sandbox,
+            tr("Starts MariaDB and Subversion on this computer, and opens a plan with two "
+               "nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes "
+               "can start too."));
+    connect(sandbox, &QPushButton::clicked, this, &StartPage::startSandbox);
+    QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s, u"folder"_s);
+    setHelp(*example, tr("Opens the plan of WSO2's guide, with seven nodes and HBase. Its hosts do "
+                         "not exist."));
+    connect(example, &QPushButton::clicked, this, &StartPage::openExample);
+    addButtonRow(tr("New to DAS Setup?"), {sandbox, example});
+}
+
+void StartPage::addButtonRow(const QString &title, const QList<QPushButton *> &buttons)
+{
+    auto *row = new WrappingRow(1.0 / 2);
+    QLabel *heading = newHeading(title);
+    heading->setWordWrap(true);
+    row->addWidget(heading, 1);
+    auto *buttonLayout = newLayout<QHBoxLayout>();
+    for (QPushButton *button : buttons)
+        buttonLayout->addWidget(button);
+    row->addLayout(buttonLayout);
+    body()->addLayout(row);
+}
+
 void StartPage::addReading()
 {
     const Grid grid(this);
@@ -233,36 +253,42 @@ void StartPage::addRecentPlans()
     m_readButton =
         newButton(tr("&Import existing cluster..."), u"readClusterButton"_s, u"server"_s);
     connect(m_readButton, &QPushButton::clicked, this, [this] { readCluster({}); });
-    auto *head = new WrappingRow(1.0 / 2);
-    auto *ways = newLayout<QHBoxLayout>();
-    QLabel *heading = newHeading(tr("Existing plan or cluster"));
-    heading->setWordWrap(true);
-    head->addWidget(heading, 1);
-    ways->addWidget(m_readButton);
-    ways->addWidget(open);
-    head->addLayout(ways);
-    body()->addLayout(head);
+    addButtonRow(tr("Existing plan or cluster"), {m_readButton, open});
 }
 
 void StartPage::choosePattern(Pattern pattern)
 {
     const bool isOpen = isUneditedInitialPlan(plan());
-    const bool withSampleValues = m_sample->isChecked();
     session().update(tr("choice of the pattern"), [&](ClusterPlan &changed) {
         if (isOpen)
-            changed = recreatePlanForPattern(changed, pattern, withSampleValues);
+            changed = recreatePlanForPattern(changed, pattern);
         else
             changed.pattern = pattern;
     });
 }
 
-void StartPage::fillIn(bool withSampleValues)
+/// Starts the sandbox with the zip that the user has chosen, or else with the sample pack.
+void StartPage::startSandbox()
 {
-    session().update(withSampleValues ? tr("fill in sample values") : tr("remove sample values"),
-                     [&](ClusterPlan &changed) {
-                         changed =
-                             recreatePlanForPattern(changed, changed.pattern, withSampleValues);
-                     });
+    const QString folder = QDir::homePath() + u"/das-setup/sandbox"_s;
+    const std::optional<PackSurvey> &pack = session().packs().source;
+    const QString packPath = session().resolvePath(plan().source);
+    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsJars(plan()))
+        SandboxRun::of(session()).start(folder + u'-' + pack->productId, packPath);
+    else
+        SandboxRun::of(session()).start(folder);
+}
+
+void StartPage::openExample()
+{
+    const Result<QString> pack = writeSamplePack(
+        QStandardPaths::writableLocation(QStandardPaths::AppDataLocation), kPackWithoutServer);
+    if (!pack)
+        return dialogs().showError(tr("Cannot create the sample pack"), pack.error());
+    ClusterPlan example = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
+    example.name = tr("Example");
+    example.source = *pack;
+    emit newPlanRequested(example, [this] { emit stepRequested(u"topology"_s); });
 }
 
 void StartPage::readCluster(const QStringList &homes)

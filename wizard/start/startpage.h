@@ -7,7 +7,6 @@
 
 #include <optional>
 
-class QCheckBox;
 class QPushButton;
 
 namespace das {
@@ -45,10 +44,13 @@ protected:
 private:
     void addRest();
     void addCards();
+    void addTrialButtons();
+    void addButtonRow(const QString &title, const QList<QPushButton *> &buttons);
     void addReading();
     void addRecentPlans();
     void choosePattern(Pattern pattern);
-    void fillIn(bool withSampleValues);
+    void startSandbox();
+    void openExample();
     void loadRecentPlans();
     void readCluster(const QStringList &homes);
     void begin(const ImportedCluster &cluster);
@@ -59,7 +61,6 @@ private:
     PackChoice *m_pack = nullptr;
     ProductChoice *m_product = nullptr;
     QMap<Pattern, ChoiceCard *> m_cards;
-    QCheckBox *m_sample = nullptr;
     QPushButton *m_readButton = nullptr;
     ReadClusterPopover *m_reader = nullptr;   ///< made when it is first asked for
     ImportIssues *m_issues = nullptr;         ///< the same

@@ -11,6 +11,7 @@
 #include "widgets/steplist.h"
 #include "window/allissues.h"
 #include "window/planfiles.h"
+#include "window/sandboxbanner.h"
 #include "window/wizardactions.h"
 #include "window/wizardfooter.h"
 #include "window/wizardframe.h"
@@ -49,6 +50,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     connect(m_planFiles, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
     connectPages();
+    new SandboxBanner(*this, m_session);
     addWizardActions(*this, m_session);
     connectSession();
     restoreWizardGeometry(*this);

@@ -1,0 +1,122 @@
+#include "connections/connectiontests.h"
+#include "probe/hosts/localports.h"
+#include "probe/probecatalog.h"
+#include "session/sandboxrun.h"
+#include "session/startplan.h"
+#include "steps/stepstatus.h"
+#include "support/serverprocess.h"
+#include "support/simulateduser.h"
+
+#include <QDir>
+#include <QLabel>
+#include <QScopeGuard>
+#include <QSettings>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+namespace {
+
+constexpr int kSandboxTimeoutMs = 4 * test::kBackgroundWorkTimeoutMs;
+
+/// A user who has just opened the window, and whose clicks are counted.
+class NewUser : public test::SimulatedUser {
+public:
+    NewUser() : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, defaultProductId()))
+    {
+        QSettings().clear();
+        tests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
+        driver().wizard().resize(1024, 700);
+    }
+
+    void countedClick(const QString &name)
+    {
+        QVERIFY(driver().find(name) != nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(driver().find(name)->isVisible() &&
+                                     driver().find(name)->isEnabled(),
+                                 test::kBackgroundWorkTimeoutMs);
+        ++clickCount;
+        click(name);
+    }
+
+    ConnectionTests &tests() { return ConnectionTests::of(driver().session()); }
+    SandboxRun &sandbox() { return SandboxRun::of(driver().session()); }
+    QString bannerText() { return driver().find<QLabel>(u"sandboxBannerText"_s)->text(); }
+
+    int clickCount = 0;
+};
+
+} // namespace
+
+class TestSandboxWindow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("mariadbd");
+        DAS_NEEDS_PROGRAM("svnserve");
+    }
+
+    void new_user_reaches_passed_tests_and_written_folders_within_eight_clicks()
+    {
+        NewUser user;
+        test::WizardDriver &driver = user.driver();
+        driver.saveScreenshot(u"sandbox-start"_s);
+        user.countedClick(u"sandboxButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(user.sandbox().state() != SandboxRun::State::Starting,
+                                 kSandboxTimeoutMs);
+        QVERIFY2(user.sandbox().state() == SandboxRun::State::Open, qPrintable(user.bannerText()));
+        QCOMPARE(driver.step(), u"topology"_s);
+
+        user.countedClick(u"testAllButton"_s);
+        const QStringList servers{u"databases"_s, u"svn"_s};
+        QTRY_COMPARE_WITH_TIMEOUT(user.tests().counts().runningCount, 0, kSandboxTimeoutMs);
+        QCOMPARE(user.tests().counts(servers).targetCount, 2);
+        QCOMPARE(user.tests().counts(servers).notPassedCount, 0);
+        QCOMPARE(user.tests().counts(servers).warnedCount, 0);
+        QCOMPARE(countIssues(driver.session().issues()).warnings, 0);
+        driver.saveScreenshot(u"sandbox-tested"_s);
+
+        user.countedClick(u"nextButton"_s);
+        user.countedClick(u"nextButton"_s);
+        user.countedClick(u"homesTargetRadio"_s);
+        user.countedClick(u"nextButton"_s);
+        for (const NodePlan &node : user.plan().nodes) {
+            QVERIFY(node.home.startsWith(QDir::homePath()));
+            QTRY_VERIFY_WITH_TIMEOUT(test::readFilesBelow(node.home)
+                                         .value(u"repository/conf/axis2/axis2.xml"_s)
+                                         .contains("sandbox.domain"),
+                                     test::kBackgroundWorkTimeoutMs);
+        }
+        QTRY_VERIFY(!driver.wizard().isNavigationBlocked());
+        driver.saveScreenshot(u"sandbox-deployed"_s);
+        QVERIFY(user.clickCount <= 8);
+        QCOMPARE(driver.dialogs().shownTexts, QStringList());
+
+        const int databasePort = user.plan().connection().port;
+        user.click(u"sandboxBannerButton"_s);
+        QVERIFY(isUneditedInitialPlan(user.plan()));
+        QVERIFY(!driver.find(u"sandboxBanner"_s)->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!isPortTaken(u"127.0.0.1"_s, databasePort), kSandboxTimeoutMs);
+    }
+
+    void missing_program_is_shown_in_the_banner_and_the_plan_stays()
+    {
+        NewUser user;
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", user.path(u"nothing"_s).toUtf8());
+        user.click(u"sandboxButton"_s);
+        QTRY_VERIFY(user.bannerText().contains("apt install"_L1));
+        QVERIFY(isUneditedInitialPlan(user.plan()));
+        user.driver().saveScreenshot(u"sandbox-failed"_s);
+        user.click(u"sandboxBannerButton"_s);
+        QVERIFY(!user.driver().find(u"sandboxBanner"_s)->isVisible());
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::TestSandboxWindow)
+#include "tst_sandboxwindow.moc"

@@ -1,0 +1,100 @@
+#include "session/sandboxrun.h"
+
+#include "sandbox/sandbox.h"
+#include "session/plansession.h"
+
+#include <QThread>
+#include <QtConcurrentRun>
+
+namespace das {
+
+SandboxRun &SandboxRun::of(PlanSession &session)
+{
+    auto *existing = session.findChild<SandboxRun *>();
+    return existing == nullptr ? *new SandboxRun(session) : *existing;
+}
+
+SandboxRun::SandboxRun(PlanSession &session) : QObject(&session), m_session(session)
+{
+    m_threadPool.setMaxThreadCount(1);
+    connect(&session, &PlanSession::planReplaced, this, [this] {
+        if (m_state == State::Open)
+            stop();
+    });
+}
+
+SandboxRun::~SandboxRun()
+{
+    m_run.cancel();
+    m_threadPool.waitForDone();
+}
+
+void SandboxRun::start(const QString &folder, const QString &pack)
+{
+    stop();
+    setState(State::Starting, tr("Starting the sandbox..."));
+    m_run = QtConcurrent::run(
+        &m_threadPool, [this, runNumber = m_runNumber, folder, pack](QPromise<void> &promise) {
+            runInThread(promise, runNumber, folder, pack);
+        });
+}
+
+void SandboxRun::openPlan()
+{
+    if (m_state != State::Ready)
+        return;
+    if (const Result<> opened = m_session.open(m_planFile); !opened) {
+        stop();
+        return setState(State::Failed, opened.error().text());
+    }
+    m_session.setSecrets(m_secrets);
+    setState(State::Open);
+}
+
+void SandboxRun::stop()
+{
+    ++m_runNumber;
+    m_run.cancel();
+    setState(State::Stopped);
+}
+
+/// Starts the sandbox, and returns only after the run is cancelled, because the servers end with
+/// the thread that has started them.
+void SandboxRun::runInThread(QPromise<void> &promise, int runNumber, const QString &folder,
+                             const QString &pack)
+{
+    const auto post = [this, runNumber](const std::function<void()> &report) {
+        QMetaObject::invokeMethod(this, [this, runNumber, report] {
+            if (runNumber == m_runNumber)
+                report();
+        });
+    };
+    const auto reportStep = [this, &post](const QString &step) {
+        post([this, step] { setState(State::Starting, step); });
+    };
+    Sandbox sandbox({folder, pack, reportStep, [&promise] { return promise.isCanceled(); }});
+    if (const Result<> started = sandbox.start(); !started)
+        return post([this, reason = started.error().text()] { setState(State::Failed, reason); });
+    post([this, work = sandbox.work(), containsServer = sandbox.packContainsServer()] {
+        m_planFile = work.planFile;
+        m_secrets = work.secrets;
+        m_packContainsServer = containsServer;
+        setState(State::Ready);
+        emit ready();
+    });
+    while (!promise.isCanceled()) {
+        if (const Result<> running = sandbox.checkServers(); !running)
+            return post(
+                [this, reason = running.error().text()] { setState(State::Failed, reason); });
+        QThread::msleep(100);
+    }
+}
+
+void SandboxRun::setState(State state, const QString &message)
+{
+    m_state = state;
+    m_message = message;
+    emit changed();
+}
+
+} // namespace das

@@ -1,0 +1,66 @@
+#pragma once
+
+#include "plan/secrets.h"
+#include "support/result.h"
+
+#include <QFuture>
+#include <QObject>
+#include <QThreadPool>
+
+namespace das {
+
+class PlanSession;
+
+/// Runs the sandbox (sandbox/sandbox.h) of a session in the background. The sandbox stops when
+/// another plan replaces its plan, or when the session ends.
+class SandboxRun : public QObject {
+    Q_OBJECT
+
+public:
+    enum class State : quint8 {
+        Stopped,
+        Starting,
+        Failed,
+        Ready, ///< The servers run, but the session still has another plan.
+        Open,  ///< The servers run, and the session has the sandbox's plan.
+    };
+
+    /// Returns the session's object, which is created on first use.
+    static SandboxRun &of(PlanSession &session);
+    ~SandboxRun() override;
+
+    /// Starts the sandbox in `folder`. `pack` is the zip from WSO2, or empty for the sample pack.
+    void start(const QString &folder, const QString &pack = {});
+    /// Gives the session the plan and the passwords of a sandbox that is ready.
+    void openPlan();
+    /// Stops the sandbox without waiting for it.
+    void stop();
+
+    State state() const { return m_state; }
+    /// Returns the current step while the sandbox starts, or the reason why it has failed.
+    QString message() const { return m_message; }
+    bool packContainsServer() const { return m_packContainsServer; }
+
+signals:
+    void changed();
+    /// Emitted when the state becomes Ready. The window then calls openPlan().
+    void ready();
+
+private:
+    explicit SandboxRun(PlanSession &session);
+    void runInThread(QPromise<void> &promise, int runNumber, const QString &folder,
+                     const QString &pack);
+    void setState(State state, const QString &message = {});
+
+    PlanSession &m_session;
+    State m_state = State::Stopped;
+    QString m_message;
+    QString m_planFile;
+    Secrets m_secrets;
+    bool m_packContainsServer = false;
+    int m_runNumber = 0; ///< Increases with each stop, so that late reports can be ignored.
+    QFuture<void> m_run;
+    QThreadPool m_threadPool; ///< Has one thread, so a start waits until the last run has stopped.
+};
+
+} // namespace das

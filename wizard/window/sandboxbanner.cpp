@@ -1,0 +1,101 @@
+#include "window/sandboxbanner.h"
+
+#include "session/sandboxrun.h"
+#include "widgets/controls.h"
+#include "widgets/panel.h"
+#include "window/planfiles.h"
+#include "window/setupwizard.h"
+
+#include <QAccessible>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace das {
+
+SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
+    : m_wizard(wizard),
+      m_run(SandboxRun::of(session)),
+      m_text(new QLabel),
+      m_button(newButton({}, u"sandboxBannerButton"_s))
+{
+    setObjectName(u"sandboxBanner"_s);
+    m_text->setObjectName(u"sandboxBannerText"_s);
+    m_text->setTextFormat(Qt::PlainText);
+    m_text->setWordWrap(true);
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse); // An error can contain a command.
+    auto *panel = new Panel(this, Panel::Background::ThemeDependent);
+    panel->setHighlighted(true);
+    auto *row = newLayout<QHBoxLayout>(panel);
+    row->addWidget(m_text, 1);
+    row->addWidget(m_button);
+    const Grid grid(&wizard);
+    newLayout<QHBoxLayout>(this)->addWidget(panel);
+    layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.0 / 2), grid.lines(1.5), 0);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+
+    // QWizard keeps all pages in one vertical layout.
+    const QWidget *pageFrame = wizard.page(wizard.stepIds().first())->parentWidget();
+    static_cast<QBoxLayout *>(pageFrame->layout())->insertWidget(0, this);
+
+    connect(m_button, &QPushButton::clicked, this, &SandboxBanner::onButtonClicked);
+    connect(&m_run, &SandboxRun::changed, this, &SandboxBanner::refresh);
+    connect(&m_run, &SandboxRun::ready, this, &SandboxBanner::openSandboxPlan);
+    refresh();
+}
+
+void SandboxBanner::openSandboxPlan()
+{
+    if (m_wizard.isNavigationBlocked())
+        return;
+    m_wizard.files().offerToSave([this] {
+        m_run.openPlan();
+        m_wizard.showOpenedPlan();
+    });
+}
+
+void SandboxBanner::onButtonClicked()
+{
+    if (m_run.state() == SandboxRun::State::Ready)
+        openSandboxPlan();
+    else if (m_run.state() != SandboxRun::State::Open)
+        m_run.stop();
+    else if (!m_wizard.isNavigationBlocked())
+        m_wizard.newPlan();
+}
+
+void SandboxBanner::refresh()
+{
+    const auto setTexts = [this](const QString &text, const QString &buttonText) {
+        m_text->setText(text);
+        m_button->setText(buttonText);
+        m_button->setAccessibleDescription(text);
+        setAccessibleName(text);
+    };
+    setVisible(m_run.state() != SandboxRun::State::Stopped);
+    switch (m_run.state()) {
+    case SandboxRun::State::Stopped:
+        return;
+    case SandboxRun::State::Starting:
+        setTexts(m_run.message(), tr("Cancel"));
+        return;
+    case SandboxRun::State::Failed:
+        setTexts(m_run.message(), tr("Close"));
+        break;
+    case SandboxRun::State::Ready:
+        setTexts(tr("The sandbox is ready."), tr("Open the sandbox"));
+        break;
+    case SandboxRun::State::Open:
+        setTexts(m_run.packContainsServer()
+                     ? tr("This sandbox runs on this computer. Deploy the plan, then start the "
+                          "nodes on the last page.")
+                     : tr("This sandbox runs MariaDB and Subversion on this computer. Its sample "
+                          "pack contains no server, so the nodes need no jars and cannot start."),
+                 tr("Set up my own cluster"));
+        break;
+    }
+    QAccessibleEvent alert(this, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alert);
+}
+
+} // namespace das

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+
+namespace das {
+
+class PlanSession;
+class SandboxRun;
+class SetupWizard;
+
+/// Shows the state of the session's sandbox above every page, and offers a way out of it. The
+/// banner is hidden while there is no sandbox.
+class SandboxBanner : public QWidget {
+    Q_OBJECT
+
+public:
+    /// Inserts the banner into `wizard`, which must already have its first page.
+    SandboxBanner(SetupWizard &wizard, PlanSession &session);
+
+private:
+    void openSandboxPlan();
+    void onButtonClicked();
+    void refresh();
+
+    SetupWizard &m_wizard;
+    SandboxRun &m_run;
+    QLabel *m_text;
+    QPushButton *m_button;
+};
+
+} // namespace das
