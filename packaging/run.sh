@@ -1,25 +1,32 @@
 #!/bin/sh
-# Installs missing packages, builds DAS Setup and creates the bundles of the sample cluster in out/sample. If there is a
-# display, it then opens the sample plan in the wizard.
+# Installs missing packages, builds DAS Setup and starts its sandbox in out/sandbox. If there is a display, it opens the
+# wizard on the sandbox. Otherwise it deploys the sandbox with the command line, and creates its bundles and its drawing.
 # Usage: sh packaging/run.sh
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build
+install_missing packaging/packages-build packaging/packages-sandbox
 
 cmake --preset release
 cmake --build --preset release
 das_setup=build/release/app/das-setup
+sandbox=out/sandbox
+case $PWD in
+*' '*) sandbox=$(mktemp -d) ;; # The path of an installation folder must not contain a space.
+esac
 
-mkdir -p out
-"$das_setup" sample --out out/sample
-# The sample cluster does not exist, so any passwords will do.
-DAS_SETUP_MYSQL_PASSWORD=${DAS_SETUP_MYSQL_PASSWORD:-sample} DAS_SETUP_SVN_PASSWORD=${DAS_SETUP_SVN_PASSWORD:-sample} \
-    "$das_setup" bundle out/sample/sample.dasplan --out out/sample/bundles
-echo
-echo "The bundles of the sample cluster are in $(pwd)/out/sample/bundles."
-echo "Without a display: $das_setup --help"
 if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-    exec build/release/app/das-setup-wizard out/sample/sample.dasplan
+    exec "$das_setup-wizard" --sandbox "$sandbox"
 fi
-echo "The wizard, where there is a display: $(pwd)/build/release/app/das-setup-wizard"
+echo
+"$das_setup" sandbox "$sandbox" --once
+"$das_setup" bundle "$sandbox/sandbox.dasplan" --secrets "$sandbox/secrets.json" --out "$sandbox/bundles" >"$sandbox/bundle.log" 2>&1 ||
+    { cat "$sandbox/bundle.log"; exit 1; }
+"$das_setup" diagram "$sandbox/sandbox.dasplan" --out "$sandbox/cluster.svg"
+cat <<SUMMARY
+
+The bundles are in $sandbox/bundles, and the drawing is $sandbox/cluster.svg.
+To start the sandbox again:  $das_setup sandbox $sandbox
+To list all commands:        $das_setup
+With a display, run:         $das_setup-wizard --sandbox $sandbox
+SUMMARY

@@ -26,6 +26,10 @@ if dpkg -s libqt6gui6 >/dev/null 2>&1; then
 fi
 as_ordinary_user sh /mnt/commandline.sh
 
+echo "The sandbox, with the packages that it recommends"
+install mariadb-client-core mariadb-server-core subversion
+setpriv --reuid=person --regid=person --clear-groups env HOME=/home/person das-setup sandbox /home/person/sandbox --once
+
 echo "The wizard, with nothing but what it depends on"
 install ./das-setup-wizard_*.deb
 as_ordinary_user env QT_QPA_PLATFORM=offscreen das-setup-wizard /home/person/sample/sample.dasplan --screenshots /home/person/pages
