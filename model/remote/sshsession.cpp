@@ -138,6 +138,7 @@ struct SshSession::Job {
     bool isPending = true;
     bool isShared = true;
     bool hadSshPassword = false;
+    bool wasSignInDenied = false;
     RemoteShellOptions options = {};
     QString unknownKey = {};
 
@@ -169,8 +170,14 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
                                     const CancelCheck &isCancelled)
 {
     QList<Job> jobs;
-    for (const RemoteCommand &command : commands)
+    for (const RemoteCommand &command : commands) {
         jobs.append({command, m_folder.filePath(u"unknown-key-%1"_s.arg(jobs.size()))});
+        if (const std::optional<SshRefusal> &denial = loginFor(command).denial) {
+            jobs.last().result = tl::unexpected(*denial);
+            jobs.last().isPending = false;
+            jobs.last().hadSshPassword = true;
+        }
+    }
     for (int round = 0; round < kMaxSignInRounds && m_state; ++round) {
         runPendingJobs(jobs, isCancelled);
         if ((isCancelled && isCancelled()) || !prepareRetries(jobs))
@@ -182,6 +189,9 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
             results.append(tl::unexpected(SshRefusal{.cause = m_state.error().text()}));
         else
             results.append(job.result);
+        // Denials by sudo do not count, because commands without sudo can still succeed.
+        if (job.wasSignInDenied)
+            loginFor(job.command).denial = job.result.error();
     }
     return results;
 }
@@ -289,6 +299,7 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
 {
     using enum RemoteShellReply::State;
     job.isPending = false;
+    job.wasSignInDenied = false;
     job.unknownKey.clear();
     if (exit.reason != SshExit::Reason::Exited) {
         job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
@@ -296,6 +307,9 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
     }
     const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_marker);
     job.result = resultOfReply(reply, userFor(job.command));
+    job.wasSignInDenied =
+        reply.state == NotStarted && (job.wasRefused(SshRefusal::Kind::AccessDenied) ||
+                                      job.wasRefused(SshRefusal::Kind::NeedsSshPassword));
     Login &login = loginFor(job.command);
     const bool hadPassword = !job.options.sudoPassword.isEmpty();
     if (job.result) {

@@ -108,6 +108,9 @@ private:
         bool isSudoPasswordAccepted = false;
         /// Set if sudo refused although it had the password, which is then never sent again.
         std::optional<SshRefusal> sudoRefusal = {};
+        /// Set if the host has denied access. The session does not try again, because repeated
+        /// failures can lock the user out.
+        std::optional<SshRefusal> denial = {};
     };
 
     SshConnection connectionFor(const QString &host, const QString &user, bool isShared) const;

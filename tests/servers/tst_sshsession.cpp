@@ -67,6 +67,21 @@ private slots:
         QCOMPARE(signInCount(), 0);
     }
 
+    void denied_sign_in_is_not_repeated()
+    {
+        SshAccess stranger = access();
+        stranger.keyFile = m_folder.filePath(u"other key"_s);
+        test::SshServer::makeKey(stranger.keyFile);
+        SshSession session(stranger, answerHostKeys(true));
+        QVERIFY(!session.run({command("true")}, {}).first());
+
+        // With the right key in its place, a second attempt would succeed.
+        QVERIFY(QFile::remove(stranger.keyFile) && QFile::remove(stranger.keyFile + u".pub"_s));
+        QVERIFY(QFile::copy(access().keyFile, stranger.keyFile));
+        QVERIFY(!session.run({command("true")}, {}).first());
+        QVERIFY(SshSession(stranger, {}).run({command("true")}, {}).first());
+    }
+
     void script_gets_its_arguments_and_returns_only_its_own_output()
     {
         SshSession session(access(), answerHostKeys(true));
