@@ -91,9 +91,9 @@ ensure_service() {
     uses_service=1
 }
 
-# A server that is a service must be started by systemd, even if an administrator runs this script.
+# A server that is a service must be started by systemd, even outside a deployment, which decides with --service.
 use_existing_service() {
-    [ ! -e "$unit" ] || [ -n "$porcelain" ] || wants_service=1
+    [ ! -e "$unit" ] || [ -n "$run_id" ] || wants_service=1
 }
 
 require_java_for_unit() {

@@ -91,9 +91,10 @@ private slots:
         put(u"/srv/jdk/bin/java"_s,
             readFile(test::testSourcesFolder() + u"/support/standinjava.py"_s).value());
         put(u"/srv/jdk/members/.keep"_s, {});
-        QCOMPARE(QProcess::execute(u"chown"_s,
-                                   {u"-R"_s, QString::number(kAccount), m_machine.path(u"/srv"_s)}),
-                 0);
+        QCOMPARE(
+            QProcess::execute(u"chown"_s, {u"-R"_s, QString::number(kAccount),
+                                           m_machine.path(kHome), m_machine.path(u"/srv/jdk"_s)}),
+            0);
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
@@ -191,6 +192,15 @@ private slots:
         QVERIFY(hasStarts(4));
         m_machine.run({u"kill"_s, server()});
         QTRY_COMPARE(property(u"ActiveState"_s), u"inactive"_s);
+    }
+
+    void start_outside_a_deployment_uses_the_service()
+    {
+        const QString output =
+            m_machine.run({u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s, u"/srv/node.sh"_s,
+                           u"start"_s, u"--porcelain"_s, kHome});
+        QVERIFY2(property(u"ActiveState"_s) == u"active"_s, qPrintable(output));
+        m_machine.run({u"systemctl"_s, u"stop"_s, serviceName(m_node)});
     }
 
     void remove_leaves_nothing()
