@@ -25,68 +25,80 @@ QByteArray csvLine(const QStringList &cells)
     return quoted.join(u',').toUtf8() + '\n';
 }
 
-constexpr qsizetype kMaxPairs = 50; ///< up to so many nodes each pair has a line of its own
+/// One side of a firewall rule.
+struct FirewallSide {
+    QString name;
+    QStringList addresses;
+};
 
-/// Nodes talk to each other on the ports that both of them open: HA between its two receivers,
-/// Spark between analyzers (facts: ports, port list), Hazelcast between all. These are the
-/// addresses of the nodes that open a port, by its id.
-using AddressesOfPorts = QMap<QString, QStringList>;
-
-AddressesOfPorts openersOf(const ProductProfile &profile, const ClusterPlan &plan)
+/// Names `nodes` by the role that exactly they have, or else by their IDs.
+FirewallSide sideOfNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
 {
-    AddressesOfPorts openers;
+    QStringList ids;
+    QStringList addresses;
+    for (const NodePlan &node : nodes) {
+        ids.append(node.id);
+        addresses.append(node.ip);
+    }
+    addresses.removeDuplicates();
+    if (nodes.size() == plan.nodes.size())
+        return {u"all nodes"_s, addresses};
+    for (const Role role : allRoles()) {
+        if (plan.nodesWith(role) == nodes)
+            return {roleName(role) + u" nodes"_s, addresses};
+    }
+    return {ids.join(u' '), addresses};
+}
+
+QByteArray firewallLine(const FirewallSide &from, const FirewallSide &to, const QString &port,
+                        const QString &why)
+{
+    return csvLine(
+        {from.name, to.name, port, why, from.addresses.join(u' '), to.addresses.join(u' ')});
+}
+
+/// Returns a line for each port that nodes open. Nodes connect to the cluster ports that they open
+/// themselves, such as Spark's between the analyzers (facts: ports, port list).
+QByteArray nodePortLines(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QList<EffectivePort> ports;
+    QList<QList<NodePlan>> nodesByPort;
+    QHash<QString, QList<NodePlan>> nodesByPortId; // The number can differ with the port offset.
     for (const NodePlan &node : plan.nodes) {
         for (const EffectivePort &port : portsToOpen(profile, plan, node)) {
-            if (port.peerKind == u"cluster"_s)
-                openers[port.id].append(node.ip);
+            if (!ports.contains(port)) {
+                ports.append(port);
+                nodesByPort.emplaceBack();
+            }
+            nodesByPort[ports.indexOf(port)].append(node);
+            if (QList<NodePlan> &nodes = nodesByPortId[port.id]; !nodes.endsWith(node))
+                nodes.append(node);
         }
     }
-    for (QStringList &addresses : openers)
-        addresses.removeDuplicates();
-    return openers;
-}
-
-/// Who connects to a port of `node` that these addresses open. Pairs of very many would fill
-/// millions of lines.
-QStringList sourcesFor(const NodePlan &node, const QStringList &openers)
-{
-    if (openers.size() > kMaxPairs)
-        return {u"all %1 nodes that use it"_s.arg(openers.size())};
-    QStringList others = openers;
-    others.removeAll(node.ip);
-    return others;
-}
-
-QByteArray portsOfNode(const AddressesOfPorts &openers, const QList<EffectivePort> &ports,
-                       const NodePlan &node)
-{
     QByteArray lines;
-    for (const EffectivePort &port : ports) {
-        const QStringList sources = port.peerKind == u"cluster"_s
-                                        ? sourcesFor(node, openers[port.id])
-                                        : QStringList(port.peerKind);
-        for (const QString &from : sources)
-            lines += csvLine({from, node.ip, QString::number(port.number), port.description});
+    for (qsizetype i = 0; i < ports.size(); ++i) {
+        const EffectivePort &port = ports[i];
+        FirewallSide from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
+        if (port.peerKind == "cluster"_L1)
+            from = sideOfNodes(plan, nodesByPortId[port.id]);
+        if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
+            lines += firewallLine(from, sideOfNodes(plan, nodesByPort[i]),
+                                  QString::number(port.number), port.description);
     }
     return lines;
 }
 
-/// The firewall list.
+/// Returns the list of firewall rules, with one line for each port and group of nodes.
 QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QByteArray csv = csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s});
-    const AddressesOfPorts openers = openersOf(profile, plan);
-    for (const NodePlan &node : plan.nodes)
-        csv += portsOfNode(openers, portsToOpen(profile, plan, node), node);
+    QByteArray csv =
+        csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
+        nodePortLines(profile, plan);
+    const FirewallSide allNodes = sideOfNodes(plan, plan.nodes);
     for (const Connection &service : servicesOf(profile, plan)) {
-        QStringList sources;
-        for (const NodePlan &node : plan.nodes)
-            sources.append(node.ip);
-        sources.removeDuplicates();
-        for (const QString &from : sources) {
-            if (!service.host.isEmpty() && from != service.host)
-                csv += csvLine({from, service.host, service.port, service.why});
-        }
+        if (!service.host.isEmpty() && allNodes.addresses != QStringList(service.host))
+            csv +=
+                firewallLine(allNodes, {service.host, {service.host}}, service.port, service.why);
     }
     return csv;
 }

@@ -319,7 +319,7 @@ private slots:
         QVERIFY_OK(write());
         QCOMPARE(hostsOf(yaml(u"inventory.yml"_s), "das"), idsOf(m_plan));
         const QByteArray ports = readFile(out() + u"/cluster/ports.csv"_s).value();
-        QCOMPARE(ports.count("\"all 60 nodes that use it\",\"10.0.0.7\",\"4000\""), 1);
+        QCOMPARE(ports.count("\"4000\""), 1);
     }
 };
 

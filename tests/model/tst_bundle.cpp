@@ -436,16 +436,21 @@ private slots:
         QVERIFY(!script.contains("mysql5.7.sql"));
     }
 
-    void firewall_list_has_the_cluster_port_of_each_pair()
+    void firewall_list_groups_the_nodes_by_role()
     {
-        const QByteArray csv = fileOf(clusterFolder(profile(), m_plan, m_changes), u"ports.csv"_s);
-        QVERIFY(csv.startsWith("\"from\",\"to\",\"port\",\"why\"\n"));
-        for (const NodePlan &from : m_plan.nodes) {
-            for (const NodePlan &to : m_plan.nodes) {
-                const QString row = u"\"%1\",\"%2\",\"4000\""_s.arg(from.ip, to.ip);
-                QCOMPARE(csv.contains(row.toUtf8()), from.ip != to.ip);
-            }
-        }
+        ClusterPlan plan = m_plan;
+        plan.nodes[1].portOffset = 1;
+        const auto csvOf = [](const ClusterPlan &cluster) {
+            return fileOf(clusterFolder(profile(), cluster, {}), u"ports.csv"_s);
+        };
+        const QByteArray csv = csvOf(m_plan);
+        QVERIFY(csv.startsWith(R"("from","to","port","why",)"));
+        QCOMPARE(csv.count(R"(,"4000",)"), 1);
+        QVERIFY(csv.contains(R"("all nodes","all nodes","4000")"));
+        QVERIFY(csv.contains(
+            R"("clients","receiver nodes","7611","Thrift events","","192.0.2.205 192.0.2.21")"));
+        QVERIFY(csv.contains(R"("analyzer nodes","analyzer nodes","7077")"));
+        QVERIFY(csvOf(plan).contains(R"("clients","receiver2","7612")"));
     }
 
     void database_names_cannot_escape_their_quotes()
