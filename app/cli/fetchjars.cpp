@@ -33,8 +33,12 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
         context.printMessage(
             Text::tr("Downloading the missing jars with Maven. This can take a few minutes."));
     const Interruption stopSignals;
-    const QList<Result<QString>> downloads =
-        downloadJars(jars, [&] { return stopSignals.isStopRequested(); });
+    int printedCount = 0;
+    const QList<Result<QString>> downloads = downloadJars(jars, [&](int count) {
+        if (std::exchange(printedCount, count) != count)
+            context.printMessage(Text::tr("Downloaded %1 of %2").arg(count).arg(jars.size()));
+        return !stopSignals.isStopRequested();
+    });
     for (qsizetype i = 0; i < jars.size(); ++i) {
         // WSO2's SVNKit bundle replaces several jars, so skip a jar that is no longer missing.
         if (!jarFileNames(missingJars(plan, packs)).contains(jars[i].name))

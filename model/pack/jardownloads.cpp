@@ -50,9 +50,9 @@ QByteArray mavenProjectFor(const QList<JarSource> &jars)
 }
 
 /// Runs Maven to download `jars` into `folder`, and returns whether it succeeded. Fails if Maven is
-/// not installed or the folder cannot be written.
+/// not installed or cannot reach its repository, or if the folder cannot be written.
 Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
-                      const CancelCheck &isCancelled)
+                      const Progress &progress)
 {
     const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
     if (mavenExecutable.isEmpty())
@@ -63,12 +63,26 @@ Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
             writeFile(folder.filePath(u"pom.xml"_s), mavenProjectFor(jars), kPublicFileMode);
         !writeResult)
         return tl::unexpected(writeResult.error());
+    // Java's optimizing compiler would take more time than it saves in such a short run.
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"MAVEN_OPTS"_s,
+                       u"-XX:TieredStopAtLevel=1 "_s + environment.value(u"MAVEN_OPTS"_s));
     QProcess maven;
+    maven.setProcessEnvironment(environment);
     maven.setWorkingDirectory(folder.path());
     maven.setProcessChannelMode(QProcess::MergedChannels);
-    maven.start(mavenExecutable, {u"-B"_s, u"-q"_s, u"dependency:copy"_s});
-    waitForExitOrCancel(maven, isCancelled);
-    return maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0;
+    maven.start(mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
+    QByteArray output;
+    waitForExitOrCancel(maven, [&] {
+        // Maven prints this text when it begins with a jar, so all earlier jars have arrived.
+        output += maven.readAll();
+        return !progress(int(std::max<qsizetype>(0, output.count("Configured Artifact:") - 1)));
+    });
+    if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
+        return true;
+    if (output.append(maven.readAll()).contains("transfer failed"))
+        return fail(Text::tr("Maven cannot reach its repository; check the network"));
+    return false;
 }
 
 /// Verifies the jar that Maven has put into `folder`, stores it in jarDownloadFolder() and returns
@@ -179,18 +193,16 @@ bool isJarDownloaded(const JarSource &jar)
     return readVerifiedJar(jar, downloadedJarPath(jar)).has_value();
 }
 
-Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled)
-{
-    return downloadJars({jar}, isCancelled).constFirst();
-}
-
-QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const CancelCheck &isCancelled)
+QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress &progress)
 {
     QList<JarSource> absentJars = jars;
     absentJars.removeIf(isJarDownloaded);
     const QTemporaryDir folder;
+    const auto progressOfAllJars = [&](int count) {
+        return progress(int(jars.size() - absentJars.size()) + count);
+    };
     const Result<bool> mavenResult =
-        absentJars.isEmpty() ? Result<bool>(true) : runMaven(absentJars, folder, isCancelled);
+        absentJars.isEmpty() ? Result<bool>(true) : runMaven(absentJars, folder, progressOfAllJars);
     const QStringList absentNames = jarFileNames(absentJars);
     QList<Result<QString>> paths;
     for (const JarSource &jar : jars)

@@ -16,14 +16,11 @@ bool needsJars(const ClusterPlan &plan);
 /// the plan nor in the product pack or installation folders.
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 
-/// Downloads `jar` into jarDownloadFolder(), unless it is already there, and returns its path.
-/// Maven does the download, so the user's mirrors and proxies apply. Fails if Maven is missing or
-/// fails, if the SHA-256 hash is wrong, or if `isCancelled` returns true.
-Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
-
-/// Downloads `jars` like downloadJar(), but starts Maven at most once. Returns the path or the
-/// error of each jar, in the same order.
-QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const CancelCheck &isCancelled);
+/// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
+/// of each jar, in the same order. One run of Maven does the download, so the user's mirrors and
+/// proxies apply. A jar fails if Maven is missing or fails, if its SHA-256 hash is wrong, or if
+/// `progress` cancels the download.
+QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress &progress);
 
 /// Returns true if `jar` is in jarDownloadFolder() and has the right SHA-256 hash.
 bool isJarDownloaded(const JarSource &jar);

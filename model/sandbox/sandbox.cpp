@@ -170,7 +170,8 @@ Result<> Sandbox::addJars()
     if (!std::ranges::all_of(jars, isJarDownloaded))
         m_options.reportStep(
             Text::tr("Downloading the JDBC driver and the SVN client libraries..."));
-    for (const Result<QString> &path : downloadJars(jars, m_options.isCancelled)) {
+    const auto shouldContinue = [this](int /*count*/) { return !m_options.isCancelled(); };
+    for (const Result<QString> &path : downloadJars(jars, shouldContinue)) {
         if (!path)
             return tl::unexpected(path.error());
         addJarToPlan(m_work.plan, *path);

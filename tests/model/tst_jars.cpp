@@ -174,7 +174,8 @@ private slots:
                             "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1,
                             {}};
         const auto said = [&jar](bool isCancelled = false) {
-            const Result<QString> path = downloadJar(jar, [=] { return isCancelled; });
+            const Result<QString> path =
+                downloadJars({jar}, [=](int) { return !isCancelled; }).constFirst();
             return path ? *path : path.error().message;
         };
         QCOMPARE(said(), u"Maven is not installed on this computer"_s);
@@ -182,6 +183,9 @@ private slots:
         QCOMPARE(said(), u"The download has a wrong checksum"_s);
         QVERIFY_OK(mavenDoes("read -r never"));
         QVERIFY(said(true).startsWith("Maven failed"_L1));
+        QVERIFY_OK(
+            mavenDoes("echo '[ERROR] transfer failed for https://repository.example'; exit 1"));
+        QVERIFY(said().contains("check the network"_L1));
         QVERIFY(!QFile::exists(jarDownloadFolder()));
         QVERIFY_OK(mavenDoes("printf abc >a-1.jar"));
         QCOMPARE(readFile(said()).value_or(""), "abc");
@@ -199,10 +203,26 @@ private slots:
         const auto hash = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1;
         const QList<Result<QString>> paths = downloadJars(
             {{"a-1.jar"_L1, "g:a:1"_L1, hash, {}}, {"b-1.jar"_L1, "g:b:1"_L1, hash, {}}},
-            [] { return false; });
+            [](int) { return true; });
         QVERIFY_OK(paths[0]);
         QVERIFY(!paths[1]);
         QCOMPARE(readFile(m_folder->filePath(u"starts"_s)).value_or(""), "x");
+    }
+
+    void progress_counts_only_jars_that_have_arrived()
+    {
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_folder->path().toLocal8Bit());
+        QVERIFY_OK(writeFile(
+            m_folder->filePath(u"mvn"_s),
+            "#!/bin/sh\nprintf 'Configured Artifact: a\\nConfigured Artifact: b'; read -r never",
+            kPublicFileMode | QFile::ExeOwner));
+        int lastCount = 0;
+        downloadJars({kTrilead, kSvnKitMavenJars[0], kSvnKitMavenJars[1]}, [&lastCount](int count) {
+            lastCount = count;
+            return count == 0;
+        });
+        QCOMPARE(lastCount, 1);
     }
 
     void downloaded_jar_with_a_wrong_checksum_is_not_used()

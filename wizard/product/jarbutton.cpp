@@ -18,7 +18,8 @@ JarButton::JarButton(PlanPage &page, PlanSession &session)
     setObjectName(u"downloadJarsButton"_s);
     setAutoDefault(false);
     connect(this, &QPushButton::clicked, this, &JarButton::startOrCancelDownloads);
-    connect(&m_downloadWatcher, &QFutureWatcherBase::resultReadyAt, this, &JarButton::refresh);
+    connect(&m_downloadWatcher, &QFutureWatcherBase::progressValueChanged, this,
+            &JarButton::refresh);
     connect(&m_downloadWatcher, &QFutureWatcherBase::finished, this,
             &JarButton::onDownloadsFinished);
     connect(&session, &PlanSession::planReplaced, this, [this] {
@@ -43,13 +44,16 @@ void JarButton::startOrCancelDownloads()
     if (m_downloadWatcher.isRunning())
         return m_downloadWatcher.cancel();
     m_jarsBeingDownloaded = missingJars(m_session.plan(), m_session.packs());
-    m_downloadWatcher.setFuture(QtConcurrent::run([jars = m_jarsBeingDownloaded](
-                                                      QPromise<Result<QString>> &promise) {
-        for (const JarSource &jar : jars) {
-            if (!promise.isCanceled())
-                promise.addResult(downloadJar(jar, [&promise] { return promise.isCanceled(); }));
-        }
-    }));
+    m_downloadWatcher.setFuture(
+        QtConcurrent::run([jars = m_jarsBeingDownloaded](QPromise<Result<QString>> &promise) {
+            promise.setProgressRange(0, int(jars.size()));
+            const auto reportProgress = [&promise](int count) {
+                promise.setProgressValue(count);
+                return !promise.isCanceled();
+            };
+            for (const Result<QString> &path : downloadJars(jars, reportProgress))
+                promise.addResult(path);
+        }));
     refresh();
 }
 
@@ -118,7 +122,7 @@ void JarButton::refresh()
     setToolTip(missingFileNames.join(u'\n'));
     setIcon(das::icon(isRunning ? u"running"_s : u"down"_s));
     setText(isRunning ? tr("Cancel (%1 of %2 done)")
-                            .arg(m_downloadWatcher.future().resultCount())
+                            .arg(m_downloadWatcher.progressValue())
                             .arg(m_jarsBeingDownloaded.size())
                       : tr("Download jars"));
 }
