@@ -12,6 +12,7 @@ set(sources
     support/result.cpp
     support/sha256.cpp
     support/shellquote.cpp
+    plan/closestword.cpp
     plan/clusterplan.cpp
     plan/databases.cpp
     plan/databaseservers.cpp

@@ -1,5 +1,6 @@
 #include "plan/planjson.h"
 
+#include "plan/closestword.h"
 #include "plan/jsontree.h"
 #include "plan/settings.h"
 #include "support/text.h"
@@ -33,6 +34,12 @@ public:
         if (!m_firstError)
             m_firstError =
                 Error{path.isEmpty() ? reason : path + u": "_s + reason, m_planFilePath, line};
+    }
+    /// Replaces the recorded error, for example with one that names its cause.
+    void replaceError(const QString &path, int line, const QString &reason)
+    {
+        m_firstError.reset();
+        recordError(path, line, reason);
     }
     const std::optional<Error> &error() const { return m_firstError; }
 
@@ -171,14 +178,21 @@ public:
         }
     }
 
-    /// Returns the members of the JSON object that have not been read.
-    QJsonObject unknownKeys() const
+    /// Returns the members of the JSON object that have not been read. If one of them looks like
+    /// the required key that is missing, the recorded error then names that member.
+    QJsonObject unknownKeys()
     {
         QJsonObject unreadMembers;
         for (const JsonMember &jsonMember :
-             m_object ? m_object->members : std::vector<JsonMember>())
-            if (!m_recognizedKeys.contains(jsonMember.key))
-                unreadMembers.insert(jsonMember.key, jsonMember.value.toJsonValue());
+             m_object ? m_object->members : std::vector<JsonMember>()) {
+            if (m_recognizedKeys.contains(jsonMember.key))
+                continue;
+            unreadMembers.insert(jsonMember.key, jsonMember.value.toJsonValue());
+            if (!closestWord(jsonMember.key, {m_missingKey}).isEmpty())
+                m_errorRecorder.replaceError(
+                    path(jsonMember.key), jsonMember.line,
+                    Text::tr("unknown key. Did you mean \"%1\"?").arg(m_missingKey));
+        }
         return unreadMembers;
     }
 
@@ -204,8 +218,11 @@ private:
         if (m_object == nullptr)
             return nullptr;
         const JsonMember *jsonMember = m_object->member(key);
-        if (jsonMember == nullptr && presence == KeyPresence::Required)
+        if (jsonMember == nullptr && presence == KeyPresence::Required &&
+            !m_errorRecorder.error()) {
             m_errorRecorder.recordError(path(key), m_line, Text::tr("is missing"));
+            m_missingKey = key;
+        }
         return jsonMember == nullptr ? nullptr : &jsonMember->value;
     }
     QString readText(const QString &key, const JsonNode &node)
@@ -258,6 +275,7 @@ private:
     const JsonNode *m_object;
     int m_line;
     QSet<QString> m_recognizedKeys;
+    QString m_missingKey; ///< The key whose absence is the recorded error, if any.
 };
 
 /// Recursively checks the keys of a JSON tree, and records an error for a duplicate key or a key

@@ -1,3 +1,4 @@
+#include "plan/closestword.h"
 #include "support/oneline.h"
 #include "support/text.h"
 #include "validate/rules.h"
@@ -129,7 +130,63 @@ void checkIpv6Addresses(const RuleInput &input, Issues &issues)
     });
 }
 
+/// Reports the unknown keys of one object of the plan file that resemble one of its known keys. It
+/// is a visitor for visitPlanSection(). Other unknown keys may be notes, or settings of a later
+/// version.
+class MistypedKeyFinder {
+public:
+    static void check(const QString &path, const auto &section, Issues &issues)
+    {
+        MistypedKeyFinder finder(path, issues);
+        visitPlanSection(finder, section);
+        for (const QString &key : section.unknownKeys.keys()) {
+            if (const QString known = closestWord(key, finder.m_knownKeys); !known.isEmpty())
+                issues.add(path + key, Text::tr("The unknown key \"%1\" is ignored").arg(key),
+                           Text::tr("Correct it in the plan file."),
+                           manualFix(Text::tr("Did you mean \"%1\"?").arg(known)));
+        }
+    }
+
+    void visitSettings(const auto &section)
+    {
+        for (const Setting &setting : settingsOf(section))
+            m_knownKeys.append(setting.key);
+    }
+    void visitObject(QLatin1StringView key, const auto &section, KeyPresence /*presence*/ = {})
+    {
+        m_knownKeys.append(key);
+        check(m_path + key + u'/', section, m_issues);
+    }
+    void visitNamedObjects(QLatin1StringView key, const auto &sections)
+    {
+        for (const auto &section : sections)
+            check(m_path + key + u'/' + section.name + u'/', section, m_issues);
+    }
+    void visitList(QLatin1StringView key, const auto &sections)
+    {
+        for (qsizetype i = 0; i < sections.size(); ++i)
+            check(m_path + key + u"/%1/"_s.arg(i), sections[i], m_issues);
+    }
+    void visitHostTable(QLatin1StringView key, const auto & /*entries*/)
+    {
+        m_knownKeys.append(key);
+    }
+
+private:
+    MistypedKeyFinder(QString path, Issues &issues) : m_path(std::move(path)), m_issues(issues) {}
+
+    QString m_path; ///< The path of the object with a final slash, or empty for the plan itself.
+    Issues &m_issues;
+    QStringList m_knownKeys;
+};
+
+void checkMistypedKeys(const RuleInput &input, Issues &issues)
+{
+    MistypedKeyFinder::check({}, input.plan, issues);
+}
+
 constexpr Rule kTextRules[] = {
+    {"key.mistyped", Severity::Warning, checkMistypedKeys, "files, values"},
     {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values"},
     {"text.control-character", Severity::Error, checkControlCharacters, "files, values"},
     {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values"},

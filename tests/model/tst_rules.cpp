@@ -475,6 +475,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         [](ClusterPlan &p) { p.hosts.first().address = u"192.0.2"_s; });
     row("error hosts.address.loopback hosts/hbase1.example.com",
         [](ClusterPlan &p) { p.hosts.first().address = u"127.0.0.1"_s; });
+    row("warning key.mistyped nodes/1/heapsize",
+        [](ClusterPlan &p) { p.nodes[1].unknownKeys.insert(u"heapsize"_s, u"4g"_s); });
 
     row("hint sync.none deploymentSync/kind",
         [](ClusterPlan &p) { p.deploymentSync.kind = SyncKind::None; });

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <QStringList>
+
+namespace das {
+
+/// Returns the candidate that the user has probably meant by the mistyped `word`, or an empty
+/// string if none is similar. A candidate is similar if it differs in about one of three letters,
+/// or if one word begins with the other. Case is ignored.
+QString closestWord(const QString &word, const QStringList &candidates);
+
+} // namespace das
