@@ -6,6 +6,7 @@
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/oneline.h"
+#include "support/shellquote.h"
 #include "support/text.h"
 #include "validate/validate.h"
 
@@ -67,6 +68,15 @@ void CommandContext::printWrittenPaths(const QStringList &paths,
         else
             printMessage(Text::tr("%1: renamed, because it is no longer in the plan").arg(path));
     }
+}
+
+void CommandContext::printNextCommand(const QString &command, const QString &plan) const
+{
+    QString line = u"das-setup %1 %2"_s.arg(command, shellQuoted(plan));
+    if (const QString secrets = text(u"--secrets"_s); !secrets.isEmpty())
+        line += u" --secrets "_s + shellQuoted(secrets);
+    if (!wantsJson())
+        printMessage(Text::tr("Next: %1").arg(line));
 }
 
 bool CommandContext::write(const QString &path, const QByteArray &bytes)

@@ -127,9 +127,12 @@ void runImport(CommandContext &context)
 {
     QStringList addresses;
     QStringList paths;
-    for (const QString &location : context.optionValues(u"HOME"_s))
-        (isSshAddress(location) && !QFileInfo::exists(location) ? addresses : paths)
-            .append(location);
+    for (const QString &location : context.optionValues(u"HOME"_s)) {
+        if (isSshAddress(location) && !QFileInfo::exists(location))
+            addresses.append(location);
+        else
+            paths += installationFoldersIn(location);
+    }
     const QString planPath = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
     // An import over SSH downloads the nodes' configuration files to `folder`. Delete the download
@@ -151,6 +154,12 @@ void runImport(CommandContext &context)
         context.printJson(planToJson(imported->plan));
     }
     reportIssues(imported->issues, context);
+    if (!context.wantsJson())
+        context.printMessage(Text::tr("imported nodes: %1, issues: %2")
+                                 .arg(imported->plan.nodes.size())
+                                 .arg(imported->issues.size()));
+    if (!planPath.isEmpty())
+        context.printNextCommand(u"diff"_s, planPath);
 }
 
 } // namespace
@@ -167,7 +176,8 @@ Command importCommand()
          u"das-setup diff found.dasplan"_s},
         {{u"HOME"_s,
           OptionKind::PositionalList,
-          Text::tr("USER@HOST of a node, or the installation folders or snapshots of all nodes"),
+          Text::tr("USER@HOST of a node, the installation folders or snapshots of all nodes, or "
+                   "their parent folder"),
           {},
           Completion::file(u"snapshot"_s)},
          {u"--out"_s, OptionKind::Text, Text::tr("The plan file to create"), u"FILE"_s,

@@ -152,6 +152,21 @@ void dropClusterIssuesIfStandalone(ImportState &state)
 
 } // namespace
 
+QStringList installationFoldersIn(const QString &path)
+{
+    const auto isInstallationFolder = [](const QString &folder) {
+        return QFileInfo(folder + u"/bin/version.txt"_s).isFile();
+    };
+    const QDir parent(path);
+    QStringList folders;
+    for (const QString &name :
+         parent.entryList(QDir::Dirs | QDir::NoSymLinks | QDir::NoDotAndDotDot)) {
+        if (isInstallationFolder(parent.filePath(name)))
+            folders.append(parent.filePath(name));
+    }
+    return folders.isEmpty() || isInstallationFolder(path) ? QStringList(path) : folders;
+}
+
 tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
                                                      const QString &product)
 {

@@ -37,6 +37,10 @@ struct UnsupportedHome {
     QStringList candidates;
 };
 
+/// Returns the installation folders directly below the parent folder `path`, without symbolic links
+/// such as Spark's. Returns `path` itself if it is an installation folder or contains none.
+QStringList installationFoldersIn(const QString &path);
+
 /// Opens installation folders or snapshot files and identifies their product.
 ///
 /// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or

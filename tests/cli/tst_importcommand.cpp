@@ -149,6 +149,16 @@ private slots:
                  run.err.constData());
     }
 
+    void parent_folder_stands_for_the_installation_folders_in_it()
+    {
+        const QTemporaryDir folder;
+        for (const QString &name : {u"one"_s, u"two"_s})
+            QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(name)));
+        QVERIFY(QFile::link(u"one"_s, folder.filePath(u"spark-link"_s)));
+        const CliRun run = runCliCommand({u"import"_s, folder.path()});
+        QVERIFY2(run.err.contains("imported nodes: 2,"), run.err.constData());
+    }
+
     void json_is_an_array_of_issues()
     {
         const QTemporaryDir folder;

@@ -29,24 +29,6 @@ Result<ImportedCluster> readCluster(const QStringList &homes)
     return opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
 }
 
-bool isHome(const QString &path)
-{
-    return QFileInfo(path + u"/bin/version.txt"_s).isFile();
-}
-
-/// The homes in a folder that is none itself. Links beside them, as Spark needs, lead to the same.
-QStringList homesIn(const QString &path)
-{
-    const QDir folder(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
-    QStringList homes;
-    for (const QString &name :
-         folder.entryList(QDir::Dirs | QDir::NoSymLinks | QDir::NoDotAndDotDot)) {
-        if (isHome(folder.filePath(name)))
-            homes.append(folder.filePath(name));
-    }
-    return homes.isEmpty() || isHome(folder.path()) ? QStringList(folder.path()) : homes;
-}
-
 } // namespace
 
 ReadClusterPopover::ReadClusterPopover(QWidget *host)
@@ -94,7 +76,7 @@ void ReadClusterPopover::addHomes(const QStringList &homes)
         return;
     QStringList paths = m_homes->paths();
     for (const QString &home : homes)
-        paths += homesIn(home);
+        paths += installationFoldersIn(QDir::cleanPath(QFileInfo(home).absoluteFilePath()));
     paths.removeDuplicates();
     m_homes->setPaths(paths);
     stop();
