@@ -8,6 +8,8 @@
 #include "export/wholepack.h"
 #include "support/text.h"
 
+#include <QDir>
+
 namespace das {
 
 namespace {
@@ -39,6 +41,9 @@ void runBundle(CommandContext &context)
     if (!exportResult)
         return context.reportError(exportResult.error());
     context.printWrittenPaths(exportResult->paths, exportResult->notes);
+    context.printMessage(
+        Text::tr("The bundles are ready. Continue with %1")
+            .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/RUNBOOK.md"_s)));
 }
 
 } // namespace

@@ -8,6 +8,18 @@ namespace das {
 
 namespace {
 
+/// The issue is only a warning, because a plan may be checked on a computer that lacks the pack.
+Issue missingPackIssue(const QString &path)
+{
+    return {u"source.missing"_s,
+            Severity::Warning,
+            u"source"_s,
+            Text::tr("The product pack %1 does not exist, so its files and jars are not checked")
+                .arg(path),
+            {},
+            {Text::tr("Enter the path of the zip from WSO2"), {}}};
+}
+
 void runCheck(CommandContext &context)
 {
     const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
@@ -23,15 +35,15 @@ void runCheck(CommandContext &context)
         surveyPackAt(packPath, work->plan.product),
         surveyInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),
         scanForJars(jarSearchPaths)};
-    const QList<Issue> issues = validate(work->plan, work->profile, packs);
+    QList<Issue> issues = validate(work->plan, work->profile, packs);
+    const qsizetype errorCount = std::ranges::count(issues, Severity::Error, &Issue::severity);
+    const bool isPackMissing = !packs.source && !packPath.isEmpty();
+    if (isPackMissing)
+        issues.insert(errorCount, missingPackIssue(packPath));
     for (const Issue &issue : issues)
         context.printListItem(formatIssue(issue), issueToJson(issue));
     context.printJsonItems();
 
-    if (!packs.source && !packPath.isEmpty())
-        context.printMessage(
-            Text::tr("%1 is not on this computer, so its files and jars are not checked")
-                .arg(packPath));
     const auto formatIssueCount = [&issues](Severity severity) {
         return QString::number(std::ranges::count(issues, severity, &Issue::severity));
     };
@@ -39,8 +51,10 @@ void runCheck(CommandContext &context)
                              .arg(formatIssueCount(Severity::Error),
                                   formatIssueCount(Severity::Warning),
                                   formatIssueCount(Severity::Hint)));
-    if (std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end())
+    if (errorCount > 0)
         context.exitCode = ExitIssuesFound;
+    else if (!isPackMissing)
+        context.printNextCommand(u"test"_s, context.planFile());
 }
 
 } // namespace

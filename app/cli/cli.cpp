@@ -2,12 +2,16 @@
 
 #include "cli/commands.h"
 #include "cli/help.h"
+#include "plan/closestword.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
 #include <CLI/CLI.hpp>
 
-#include <sstream>
+#include <poll.h>
+#include <unistd.h>
+
+#include <iostream>
 
 namespace das {
 
@@ -52,16 +56,49 @@ void readArguments(const Command &command, const CLI::App &parser, CommandContex
     }
 }
 
+/// Returns the option of `parser` that the user has probably meant by `typed`, or an empty string.
+QString closestOption(const CLI::App &parser, const QString &typed)
+{
+    const QString word = typed.section(u'=', 0, 0).sliced(typed.startsWith("--"_L1) ? 2 : 1);
+    QStringList names;
+    for (const CLI::Option *option : parser.get_options()) {
+        for (const std::string &name : option->get_lnames())
+            names.append(QString::fromStdString(name));
+    }
+    // No command has short options, so a single letter is taken as the start of a long one.
+    const auto startsWithWord = [&word](const QString &name) { return name.startsWith(word); };
+    const auto abbreviated = std::ranges::find_if(names, startsWithWord);
+    const QString name =
+        word.size() == 1 && abbreviated != names.end() ? *abbreviated : closestWord(word, names);
+    return name.isEmpty() ? name : u"--"_s + name;
+}
+
+QString describeUnknownArgument(const CLI::App &rootParser, const QString &word)
+{
+    const auto withSuggestion = [](const QString &message, const QString &suggestion) {
+        return suggestion.isEmpty()
+                   ? message
+                   : message + u'\n' + Text::tr("Did you mean \"%1\"?").arg(suggestion);
+    };
+    const std::vector<CLI::App *> parsers = rootParser.get_subcommands();
+    if (word.startsWith(u'-'))
+        return withSuggestion(Text::tr("unknown option: %1").arg(word),
+                              closestOption(parsers.empty() ? rootParser : *parsers.front(), word));
+    if (!parsers.empty())
+        return Text::tr("unknown argument: %1").arg(word);
+    QStringList names;
+    for (const Command &command : visibleCommands())
+        names.append(command.name);
+    return withSuggestion(Text::tr("unknown command: %1").arg(word), closestWord(word, names));
+}
+
 /// Returns a description of a parse error. Common errors get a translated text instead of CLI11's.
 QString describeParseError(const CLI::App &rootParser, const CLI::Error &error)
 {
-    QStringList unknownArguments;
-    for (const std::string &word : rootParser.remaining(true))
-        unknownArguments.append(QString::fromStdString(word));
-    if (!unknownArguments.isEmpty())
-        return Text::tr("unknown argument: %1").arg(unknownArguments.join(u' '));
+    if (const std::vector<std::string> unknown = rootParser.remaining(true); !unknown.empty())
+        return describeUnknownArgument(rootParser, QString::fromStdString(unknown.front()));
     if (rootParser.get_subcommands().empty())
-        return Text::tr("a verb is missing");
+        return Text::tr("%1 is missing").arg(u"COMMAND"_s);
     const auto isMissingRequiredOption = [](const CLI::Option *option) {
         return option->get_required() && option->count() == 0;
     };
@@ -79,9 +116,9 @@ QString describeParseError(const CLI::App &rootParser, const CLI::Error &error)
 QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 {
     QString helpCommandLine = u"das-setup --help"_s;
-    if (const auto verbs = rootParser->get_subcommands(); !verbs.empty())
+    if (const auto parsers = rootParser->get_subcommands(); !parsers.empty())
         helpCommandLine =
-            u"das-setup %1 --help"_s.arg(QString::fromStdString(verbs.front()->get_name()));
+            u"das-setup %1 --help"_s.arg(QString::fromStdString(parsers.front()->get_name()));
     const QString helpHint = Text::tr("See `%1`.").arg(helpCommandLine);
     return describeParseError(*rootParser, error) + u'\n' + helpHint + u'\n';
 }
@@ -129,31 +166,47 @@ CommandOption jsonOption(const QString &commaSeparatedKeys)
 
 namespace {
 
+/// Returns the arguments after the program's name, with "help COMMAND" turned into
+/// "COMMAND --help".
+QStringList withHelpAsOption(const QStringList &arguments)
+{
+    if (arguments.value(1) != "help"_L1)
+        return arguments.mid(1);
+    return arguments.mid(2, 1) + QStringList{u"--help"_s};
+}
+
+/// Returns true if `out` is a pipe whose reader has ended, as `head` does when it has its lines.
+bool hasReaderEnded(const std::ostream &out)
+{
+    pollfd output{STDOUT_FILENO, 0, 0};
+    return &out == &std::cout && ::poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
+}
+
 /// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
 void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 {
     CLI::App rootParser("", "das-setup");
     rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
     rootParser.require_subcommand(1);
-    rootParser.failure_message([](const CLI::App *app, const CLI::Error &error) {
-        return usageErrorMessage(app, error).toStdString();
-    });
     const QList<Command> allCommands = commands();
     setHelp(rootParser, programHelp(visibleCommands()));
     for (const Command &command : allCommands)
         addSubcommand(rootParser, command);
 
     std::vector<std::string> parserArguments;
-    for (const QString &argument : arguments.mid(1))
+    for (const QString &argument : withHelpAsOption(arguments))
         parserArguments.insert(parserArguments.begin(), argument.toStdString());
     try {
         rootParser.parse(parserArguments);
     } catch (const CLI::ParseError &parseError) {
-        std::ostringstream errorOutput;
-        const int parserExitCode = rootParser.exit(parseError, context.streams.out, errorOutput);
+        // CLI11 would print the program's help even for "help MISTYPED-COMMAND".
+        if (parseError.get_exit_code() == 0 && rootParser.remaining().empty()) {
+            rootParser.exit(parseError, context.streams.out);
+            return;
+        }
         context.streams.err
-            << terminalSafeText(QString::fromStdString(errorOutput.str())).toStdString();
-        context.exitCode = parserExitCode == 0 ? ExitDone : ExitUsage;
+            << terminalSafeText(usageErrorMessage(&rootParser, parseError)).toStdString();
+        context.exitCode = ExitUsage;
         return;
     }
     for (const Command &command : allCommands) {
@@ -170,10 +223,17 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 int runCli(const QStringList &arguments, CliStreams streams)
 {
     CommandContext context{streams};
-    parseAndRunCommand(arguments, context);
-    if (!streams.out.flush())
-        context.reportError(ExitFailure, {Text::tr("the output is incomplete: writing failed")});
-    return context.exitCode;
+    if (arguments.size() > 1) {
+        parseAndRunCommand(arguments, context);
+    } else {
+        context.printMultilineText(programHelp(visibleCommands()));
+        context.exitCode = ExitUsage;
+    }
+    if (streams.out.flush())
+        return context.exitCode;
+    if (!hasReaderEnded(streams.out))
+        context.printMessage(Text::tr("the output is incomplete: writing failed"));
+    return ExitFailure;
 }
 
 } // namespace das

@@ -7,7 +7,10 @@
 #include "cli/secretsource.h"
 #include "support/text.h"
 
+#include <QFileInfo>
 #include <QJsonObject>
+
+#include <algorithm>
 
 namespace das {
 
@@ -75,6 +78,18 @@ QList<NodePlan> selectedNodes(const ClusterWork &work, const QString &selectedNo
     return nodes;
 }
 
+void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
+                     const CommandContext &context)
+{
+    context.printMessage(Text::tr("files to change: %1").arg(changedFileCount));
+    const bool areFoldersHere = std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
+        return QFileInfo(node.folderOnThisComputer()).isDir();
+    });
+    if (changedFileCount > 0)
+        context.printNextCommand(areFoldersHere ? u"deploy --local"_s : u"deploy"_s,
+                                 context.planFile());
+}
+
 void runDiff(CommandContext &context)
 {
     std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
@@ -100,7 +115,9 @@ void runDiff(CommandContext &context)
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
     workInPreviewMode.secrets = work->secrets;
+    qsizetype changedFileCount = 0;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
+        changedFileCount += diffs.size();
         for (qsizetype i = 0; i < diffs.size(); ++i) {
             if (context.wantsJson())
                 context.jsonItems.append(toJson(node.nodeId, node.files[i], diffs[i]));
@@ -126,6 +143,8 @@ void runDiff(CommandContext &context)
         return context.reportError(diffResult.error());
     printPackWarnings(*work, *packs, context);
     context.printJsonItems();
+    if (!context.wantsJson())
+        printDiffResult(work->plan, changedFileCount, context);
 }
 
 } // namespace

@@ -141,10 +141,10 @@ QString programHelp(const QList<Command> &commands)
     QList<HelpRow> subcommandRows;
     for (const Command &command : commands)
         subcommandRows.append({command.name, command.description});
-    return usageLine(u"das-setup VERB ..."_s) +
+    return usageLine(u"das-setup COMMAND ..."_s) +
            formatParagraph(Text::tr(
                "Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.")) +
-           formatSection(Text::tr("Verbs:"), subcommandRows) +
+           formatSection(Text::tr("Commands:"), subcommandRows) +
            formatSection(Text::tr("First steps:"), gettingStartedRows()) +
            formatSection(Text::tr("Options:"),
                          {helpOptionRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
@@ -153,7 +153,7 @@ QString programHelp(const QList<Command> &commands)
                Text::tr("Passwords are read from the --secrets file, the environment or the "
                         "keyring. If one is missing, the terminal asks for it.")) +
            formatSection(Text::tr("Exit codes:"), exitCodeRows()) +
-           Text::tr("More: %1").arg(u"das-setup VERB --help, man das-setup\n"_s);
+           Text::tr("More: %1").arg(u"das-setup help COMMAND, man das-setup\n"_s);
 }
 
 QString subcommandHelp(const Command &command)

@@ -88,6 +88,67 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
     return passwordNames;
 }
 
+/// Returns one line for all passed checks of a service.
+QString formatPassedChecks(const QList<ProbeReport> &passed)
+{
+    constexpr qsizetype kMaxListedTargets = 3;
+    QStringList targets;
+    QStringList titles;
+    for (const ProbeReport &report : passed) {
+        targets.append(report.target);
+        titles.append(report.title);
+    }
+    targets.removeDuplicates();
+    titles.removeDuplicates();
+    const QString targetText = targets.size() > kMaxListedTargets
+                                   ? Text::tr("%1 targets").arg(targets.size())
+                                   : targets.join(u',');
+    return u"%1  %2  %3  %4"_s.arg(probeStatusName(ProbeStatus::Passed), passed.first().probe,
+                                   targetText, titles.join(u", "_s));
+}
+
+/// Prints the reports of one service. The passed checks share one line, and so do the checks of a
+/// target that were skipped for the same reason.
+void printServiceReports(const QList<ProbeReport> &reports, const CommandContext &context)
+{
+    QList<ProbeReport> passed;
+    QList<ProbeReport> others;
+    for (const ProbeReport &report : reports) {
+        if (report.status == ProbeStatus::Passed)
+            passed.append(report);
+        else if (report.status == ProbeStatus::Skipped && !others.isEmpty() &&
+                 others.last().target == report.target && others.last().summary == report.summary)
+            others.last().title += u", "_s + report.title;
+        else
+            others.append(report);
+    }
+    if (!passed.isEmpty())
+        context.print(formatPassedChecks(passed));
+    for (const ProbeReport &report : std::as_const(others))
+        context.print(formatProbeReport(report));
+}
+
+void printProbeReports(const QList<ProbeReport> &reports, CommandContext &context)
+{
+    if (context.wantsJson()) {
+        for (const ProbeReport &report : reports)
+            context.jsonItems.append(probeReportToJson(report));
+        return context.printJsonItems();
+    }
+    for (const QString &service : probeNames()) {
+        QList<ProbeReport> ofService = reports;
+        ofService.removeIf(
+            [&service](const ProbeReport &report) { return report.probe != service; });
+        printServiceReports(ofService, context);
+    }
+    const auto count = [&reports](ProbeStatus status) {
+        return QString::number(std::ranges::count(reports, status, &ProbeReport::status));
+    };
+    context.printMessage(Text::tr("failed: %1, warnings: %2, skipped: %3, passed: %4")
+                             .arg(count(ProbeStatus::Failed), count(ProbeStatus::Warned),
+                                  count(ProbeStatus::Skipped), count(ProbeStatus::Passed)));
+}
+
 void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout,
                    CommandContext &context)
 {
@@ -96,15 +157,16 @@ void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds time
     pendingReports.reserve(tasks.size());
     for (const ProbeTask &task : tasks)
         pendingReports.append(runner.start(task, timeout));
+    QList<ProbeReport> reports;
     for (QFuture<ProbeReport> &future : pendingReports) {
         future.waitForFinished();
-        for (const ProbeReport &report : future.results()) {
-            if (report.status == ProbeStatus::Failed)
-                context.exitCode = ExitIssuesFound;
-            context.printListItem(formatProbeReport(report), probeReportToJson(report));
-        }
+        reports += future.results();
     }
-    context.printJsonItems();
+    printProbeReports(reports, context);
+    if (std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) > 0)
+        context.exitCode = ExitIssuesFound;
+    else
+        context.printNextCommand(u"diff"_s, context.planFile());
 }
 
 void runProbe(CommandContext &context)
@@ -126,26 +188,27 @@ void runProbe(CommandContext &context)
 
 Command testCommand()
 {
-    return {u"test"_s,
-            Text::tr(
-                "Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts"),
-            Text::tr("Prints one line for each test: status, service, target, result, fix. Exit "
-                     "code 1: a test failed."),
-            {u"das-setup test orders.dasplan"_s,
-             u"das-setup test orders.dasplan --only databases,svn --timeout 10"_s},
-            {planOption(),
-             secretsOption(),
-             jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
-             {u"--only"_s, OptionKind::Text,
-              Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
-              u"NAME,..."_s, Completion::severalOf(probeNames)},
-             {u"--timeout"_s,
-              OptionKind::Text,
-              Text::tr("Timeout for each target, in seconds"),
-              u"S"_s,
-              {},
-              u"5"_s}},
-            runProbe};
+    return {
+        u"test"_s,
+        Text::tr(
+            "Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts"),
+        Text::tr("Prints one line for the passed checks of each service, and one for each other "
+                 "check: status, service, target, result, fix. Exit code 1: a test failed."),
+        {u"das-setup test orders.dasplan"_s,
+         u"das-setup test orders.dasplan --only databases,svn --timeout 10"_s},
+        {planOption(),
+         secretsOption(),
+         jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
+         {u"--only"_s, OptionKind::Text,
+          Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
+          u"NAME,..."_s, Completion::severalOf(probeNames)},
+         {u"--timeout"_s,
+          OptionKind::Text,
+          Text::tr("Timeout for each target, in seconds"),
+          u"S"_s,
+          {},
+          u"5"_s}},
+        runProbe};
 }
 
 Command probeCommand()

@@ -22,8 +22,10 @@ void writeSample(ClusterPlan plan, const QString &folder, CommandContext &contex
         return context.reportError(ExitFailure, zipPath.error());
     plan.source = QFileInfo(*zipPath).fileName();
     const QString planPath = folder + u"/sample.dasplan"_s;
-    if (context.write(planPath, planToJson(plan)))
-        context.printWrittenPaths({*zipPath, planPath});
+    if (!context.write(planPath, planToJson(plan)))
+        return;
+    context.printWrittenPaths({*zipPath, planPath});
+    context.printNextCommand(u"check"_s, planPath);
 }
 
 void runSample(CommandContext &context)

@@ -148,13 +148,14 @@ QString fishCompleteCommands(const Program &program, const QString &linePrefix,
 
 QString bashCompletionCode(const Program &program)
 {
-    if (program.verbs.isEmpty())
+    if (program.subcommands.isEmpty())
         return bashCaseBranches(program, u"*"_s, program.command, program.infoOptions);
     QString caseBranches = bashCaseBranches(program, {}, program.command, program.infoOptions);
     QStringList names;
-    for (const Command &verb : program.verbs) {
-        names.append(verb.name);
-        caseBranches += bashCaseBranches(program, verb.name, verb, program.subcommandInfoOptions);
+    for (const Command &subcommand : program.subcommands) {
+        names.append(subcommand.name);
+        caseBranches +=
+            bashCaseBranches(program, subcommand.name, subcommand, program.subcommandInfoOptions);
     }
     return u"    :argument) %1_words %2 ;;\n"_s.arg(shellFunctionPrefix(program),
                                                     joinShellQuoted(names)) +
@@ -164,30 +165,32 @@ QString bashCompletionCode(const Program &program)
 QString zshCompletionCode(const Program &program)
 {
     const QString arguments = zshOptionSpecLines(program, program.command, program.infoOptions);
-    if (program.verbs.isEmpty())
+    if (program.subcommands.isEmpty())
         return u"_arguments"_s + arguments + u'\n';
-    QString verbs;
+    QString subcommands;
     QString caseBranches;
-    for (const Command &verb : program.verbs) {
-        verbs += u"    "_s + shellQuoted(verb.name + u':' + verb.description) + u'\n';
+    for (const Command &subcommand : program.subcommands) {
+        subcommands +=
+            u"    "_s + shellQuoted(subcommand.name + u':' + subcommand.description) + u'\n';
         caseBranches += u"arguments:%1) _arguments%2 ;;\n"_s.arg(
-            verb.name, zshOptionSpecLines(program, verb, program.subcommandInfoOptions));
+            subcommand.name,
+            zshOptionSpecLines(program, subcommand, program.subcommandInfoOptions));
     }
     return uR"(local curcontext=$curcontext state line
-local -a verbs=(
+local -a subcommands=(
 %1)
 _arguments -C%2 \
-    '1:verb:->verb' '*::argument:->arguments' && return
+    '1:subcommand:->subcommand' '*::argument:->arguments' && return
 case $state:$words[1] in
-verb:*) _describe verb verbs ;;
+subcommand:*) _describe command subcommands ;;
 %3esac
-)"_s.arg(verbs, arguments, caseBranches);
+)"_s.arg(subcommands, arguments, caseBranches);
 }
 
 QString fishCompletionCode(const Program &program)
 {
     const QString fishCommandPrefix = u"complete -c "_s + program.command.name;
-    if (program.verbs.isEmpty())
+    if (program.subcommands.isEmpty())
         return fishCompleteCommands(program, fishCommandPrefix, program.command,
                                     program.infoOptions);
     const auto linePrefixForSubcommand = [&](const QString &subcommandName) {
@@ -196,10 +199,10 @@ QString fishCompletionCode(const Program &program)
     };
     QString rules = fishCompleteCommands(program, linePrefixForSubcommand({}), program.command,
                                          program.infoOptions);
-    for (const Command &verb : program.verbs) {
-        rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForSubcommand({}), verb.name,
-                                             shellQuoted(verb.description));
-        rules += fishCompleteCommands(program, linePrefixForSubcommand(verb.name), verb,
+    for (const Command &subcommand : program.subcommands) {
+        rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForSubcommand({}), subcommand.name,
+                                             shellQuoted(subcommand.description));
+        rules += fishCompleteCommands(program, linePrefixForSubcommand(subcommand.name), subcommand,
                                       program.subcommandInfoOptions);
     }
     return rules;

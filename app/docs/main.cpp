@@ -34,7 +34,7 @@ Program commandLineProgram()
     command.name = u"das-setup"_s;
     return {.command = command,
             .infoOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
-            .verbs = visibleCommands(),
+            .subcommands = visibleCommands(),
             .subcommandInfoOptions = {kHelpOption}};
 }
 
@@ -51,7 +51,7 @@ FileFromTemplate commandLineManPage(const Program &program)
     return {u"das-setup.1"_s,
             u"das-setup.1.in"_s,
             {{u"OPTIONS"_s, manOptions(program)},
-             {u"VERBS"_s, manSubcommands(program)},
+             {u"COMMANDS"_s, manSubcommands(program)},
              {u"ENVIRONMENT"_s, manDefinitionList(environmentVariableRows())},
              {u"EXIT_CODES"_s, manDefinitionList(exitCodeRows())},
              {u"FIRST_STEPS"_s, manDefinitionList(gettingStartedRows())}}};

@@ -49,13 +49,13 @@ QString manOptions(const Program &program)
 QString manSubcommands(const Program &program)
 {
     QString lines;
-    for (const Command &verb : program.verbs) {
-        lines += u".SS "_s + roffLine(verb.name) + boldLine(subcommandSynopsis(verb));
-        lines += u".PP\n"_s + roffLine(verb.description + u'.');
-        if (!verb.longDescription.isEmpty())
-            lines += roffLine(verb.longDescription);
-        lines += manDefinitionList(optionRows(verb));
-        lines += u".PP\nFor example:\n.RS\n"_s + manExamples(verb.examples) + u".RE\n"_s;
+    for (const Command &subcommand : program.subcommands) {
+        lines += u".SS "_s + roffLine(subcommand.name) + boldLine(subcommandSynopsis(subcommand));
+        lines += u".PP\n"_s + roffLine(subcommand.description + u'.');
+        if (!subcommand.longDescription.isEmpty())
+            lines += roffLine(subcommand.longDescription);
+        lines += manDefinitionList(optionRows(subcommand));
+        lines += u".PP\nFor example:\n.RS\n"_s + manExamples(subcommand.examples) + u".RE\n"_s;
     }
     return lines;
 }

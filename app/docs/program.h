@@ -17,7 +17,7 @@ struct Program {
     /// The program's name and its global options, which do not belong to a subcommand.
     Command command;
     QList<PrintAndExitOption> infoOptions;
-    QList<Command> verbs = {};
+    QList<Command> subcommands = {};
     /// The options that every subcommand has, such as --help.
     QList<PrintAndExitOption> subcommandInfoOptions = {};
 };

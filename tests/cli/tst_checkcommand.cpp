@@ -2,6 +2,7 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "support/clirun.h"
+#include "support/fileio.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -40,6 +41,8 @@ private slots:
     void each_issue_stays_on_one_line();
     void driver_of_each_connection_is_checked();
     void unreadable_plan_is_a_usage_error();
+    void missing_pack_is_a_warning();
+    void mistyped_keys_are_named();
     void explain_describes_every_rule();
 
 private:
@@ -179,6 +182,39 @@ void TestCheckCommand::unreadable_plan_is_a_usage_error()
     QCOMPARE(broken.exitCode, int(ExitUsage));
     QVERIFY(broken.err.contains("bad.dasplan:2: format: must be text in quotes"));
     QCOMPARE(broken.out, QByteArray());
+}
+
+void TestCheckCommand::missing_pack_is_a_warning()
+{
+    QCOMPARE(run({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, int(ExitDone));
+    const QString plan = m_folder.filePath(u"sample.dasplan"_s);
+    const Run withPack = run({u"check"_s, plan});
+    QVERIFY(!withPack.out.contains("source.missing"));
+    QVERIFY(withPack.err.endsWith("Next: das-setup test " + plan.toUtf8() + '\n'));
+    QVERIFY(QFile::remove(m_folder.filePath(u"wso2das-3.0.0-sample.zip"_s)));
+    const Run withoutPack = run({u"check"_s, plan});
+    QVERIFY2(withoutPack.out.startsWith("warning  source.missing  source  "),
+             withoutPack.out.constData());
+    QVERIFY(!withoutPack.err.contains("Next:"));
+}
+
+void TestCheckCommand::mistyped_keys_are_named()
+{
+    const auto checkWith = [this](const QByteArray &text, const QByteArray &replacement) {
+        const QString path = m_folder.filePath(u"mistyped.dasplan"_s);
+        QByteArray json = planToJson(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        if (!writeFile(path, json.replace(text, replacement), kPublicFileMode))
+            return QByteArray();
+        const Run result = run({u"check"_s, path});
+        return QByteArray(result.out + result.err);
+    };
+    QVERIFY(checkWith(R"("host":)", R"("hostname":)")
+                .contains(R"(connections/main/hostname: unknown key. Did you mean "host"?)"));
+    QVERIFY(
+        checkWith(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
+            .contains(
+                R"(nodes/1/heapsize  The unknown key "heapsize" is ignored. Did you mean "heapSize"?)"));
+    QVERIFY(checkWith(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
 }
 
 void TestCheckCommand::explain_describes_every_rule()

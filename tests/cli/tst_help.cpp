@@ -90,7 +90,7 @@ QString verbsPage()
                                               : u"; by default "_s + option.defaultValue);
         verbs += u"\nFor example:\n"_s + block(command.examples);
     }
-    return u"# The verbs of das-setup\n\n| verb | does |\n| --- | --- |\n"_s + list + verbs;
+    return u"# The commands of das-setup\n\n| command | does |\n| --- | --- |\n"_s + list + verbs;
 }
 
 } // namespace
@@ -103,6 +103,7 @@ private slots:
     void every_verb_has_help();
     void every_help_text_is_translatable();
     void main_help_lists_verbs_variables_and_exit_codes();
+    void help_is_printed_without_arguments_and_for_the_word_help();
     void hidden_command_works_but_is_not_listed();
     void usage_error_is_explained_data();
     void usage_error_is_explained();
@@ -145,7 +146,7 @@ void TestHelp::every_help_text_is_translatable()
             QVERIFY2(option.help.startsWith(u'<'), qPrintable(option.name));
     }
     QVERIFY(runCliCommand({u"--help"_s}).out.startsWith("<Usage: "));
-    QVERIFY(runCliCommand({}).err.startsWith("<a verb is missing>"));
+    QVERIFY(runCliCommand({u"nonsense"_s}).err.startsWith("<unknown command"));
     QCoreApplication::removeTranslator(&marker);
 }
 
@@ -161,6 +162,15 @@ void TestHelp::main_help_lists_verbs_variables_and_exit_codes()
         QVERIFY2(run.out.contains(word), word);
 }
 
+void TestHelp::help_is_printed_without_arguments_and_for_the_word_help()
+{
+    const QByteArray help = runCliCommand({u"--help"_s}).out;
+    QCOMPARE(runCliCommand({}).out, help);
+    QCOMPARE(runCliCommand({u"help"_s}).out, help);
+    QCOMPARE(runCliCommand({u"help"_s, u"bundle"_s}).out,
+             runCliCommand({u"bundle"_s, u"--help"_s}).out);
+}
+
 void TestHelp::hidden_command_works_but_is_not_listed()
 {
     QVERIFY(!runCliCommand({u"--help"_s}).out.contains("probe"));
@@ -174,15 +184,23 @@ void TestHelp::usage_error_is_explained_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QByteArray>("message");
-    QTest::newRow("no verb") << QStringList{}
-                             << QByteArray("a verb is missing\n"
-                                           "See `das-setup --help`.\n");
-    QTest::newRow("unknown verb") << QStringList{u"nonsense"_s}
-                                  << QByteArray(
-                                         "unknown argument: nonsense\nSee `das-setup --help`.\n");
+    QTest::newRow("unknown command")
+        << QStringList{u"nonsense"_s}
+        << QByteArray("unknown command: nonsense\nSee `das-setup --help`.\n");
+    QTest::newRow("mistyped command")
+        << QStringList{u"chek"_s, u"a.dasplan"_s}
+        << QByteArray("unknown command: chek\nDid you mean \"check\"?\nSee `das-setup --help`.\n");
+    QTest::newRow("help for a mistyped command")
+        << QStringList{u"help"_s, u"tset"_s}
+        << QByteArray("unknown command: tset\nDid you mean \"test\"?\nSee `das-setup --help`.\n");
     QTest::newRow("unknown option")
         << QStringList{u"check"_s, u"a.dasplan"_s, u"--frob"_s}
-        << QByteArray("unknown argument: --frob\nSee `das-setup check --help`.\n");
+        << QByteArray("unknown option: --frob\nSee `das-setup check --help`.\n");
+    for (const QString &option : {u"-o"_s, u"--output"_s, u"--otu=b"_s})
+        QTest::newRow(qPrintable(option))
+            << QStringList{u"bundle"_s, u"a.dasplan"_s, option}
+            << "unknown option: " + option.toUtf8() +
+                   "\nDid you mean \"--out\"?\nSee `das-setup bundle --help`.\n";
     QTest::newRow("missing option") << QStringList{u"bundle"_s, u"a.dasplan"_s}
                                     << QByteArray("--out is missing\n"
                                                   "See `das-setup bundle --help`.\n");

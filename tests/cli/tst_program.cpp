@@ -110,7 +110,7 @@ private slots:
             const QByteArray said = process.readAllStandardError();
             QVERIFY2(process.exitStatus() == QProcess::NormalExit && process.exitCode() == 3,
                      said.constData());
-            QVERIFY2(said.contains("output is incomplete"), said.constData());
+            QVERIFY2(said.contains("output is incomplete") == (output == full), said.constData());
         }
         ::close(full);
         ::close(pipe[1]);

@@ -369,12 +369,14 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 void TestPasswordLeaks::every_verb_was_tested_for_leaks()
 {
     const QString help = QString::fromUtf8(run({u"--help"_s}).out)
-                             .section(u"\nVerbs:"_s, 1)
+                             .section(u"\nCommands:"_s, 1)
                              .section(u"\n\n"_s, 0, 0);
     QVERIFY(!help.isEmpty());
     static const QRegularExpression verb(u"^  (\\S+)"_s, QRegularExpression::MultilineOption);
+    // The sandbox reads no password of the user. tst_sandbox covers those that it generates.
     for (const QRegularExpressionMatch &match : verb.globalMatch(help))
-        QVERIFY2(m_scene.testedCommands().contains(match.captured(1)),
+        QVERIFY2(m_scene.testedCommands().contains(match.captured(1)) ||
+                     match.captured(1) == "sandbox"_L1,
                  qPrintable(match.captured(1)));
 }
 

@@ -230,6 +230,14 @@ private slots:
         QCOMPARE(probe({u"--timeout"_s, u"soon"_s}).exitCode, int(ExitUsage));
     }
 
+    void passed_checks_share_one_line_and_the_run_ends_with_its_result()
+    {
+        const CliRun run = probe({u"--only"_s, u"databases,svn"_s});
+        QVERIFY2(run.out.count("passed  ") == 2, run.out.constData());
+        QVERIFY2(run.err.startsWith("failed: 0, ") && run.err.contains("Next: das-setup diff "),
+                 run.err.constData());
+    }
+
     void timeout_option_limits_the_wait_for_a_silent_server()
     {
         const test::FaultServer silent(test::Fault::Silent);
