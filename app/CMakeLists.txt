@@ -25,7 +25,9 @@ add_library(das_cli STATIC
     cli/sandboxcommand.cpp
     cli/secretsource.cpp
     cli/snapshotcommand.cpp
-    cli/verifycommand.cpp
+    cli/signin.cpp
+    cli/statuscommand.cpp
+    cli/statusreport.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)

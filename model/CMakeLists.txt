@@ -139,14 +139,17 @@ set(sources
     verify/clusterlinks.cpp
     verify/clustersummary.cpp
     verify/clusterverdict.cpp
+    verify/indexchecks.cpp
     verify/knownerrors.cpp
     verify/logfacts.cpp
     verify/logfile.cpp
     verify/logfollower.cpp
+    verify/loggederror.cpp
     verify/logreader.cpp
     verify/memberchecks.cpp
     verify/nodelog.cpp
     verify/rolechecks.cpp
+    verify/startchecks.cpp
     verify/verdicttext.cpp
     import/differences.cpp
     import/homechecks.cpp
@@ -165,9 +168,13 @@ set(sources
     remote/sshrefusal.cpp
     remote/sshsession.cpp
     cluster/clusterinspector.cpp
+    cluster/clustermonitor.cpp
     cluster/clusterstate.cpp
+    cluster/diagnosis.cpp
+    cluster/hostchecks.cpp
     cluster/hostsettings.cpp
     cluster/nodehistory.cpp
+    cluster/remotelog.cpp
     deploy/ansiblerunner.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp

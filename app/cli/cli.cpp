@@ -131,8 +131,8 @@ QList<Command> commands()
             explainCommand(),   testCommand(),    diffCommand(),     deployCommand(),
             undoCommand(),      applyCommand(),   restoreCommand(),  bundleCommand(),
             ansibleCommand(),   rolloutCommand(), diagramCommand(),  reportCommand(),
-            databasesCommand(), verifyCommand(),  importCommand(),   snapshotCommand(),
-            probeCommand()};
+            databasesCommand(), statusCommand(),  verifyCommand(),   importCommand(),
+            snapshotCommand(),  probeCommand()};
 }
 
 QList<Command> visibleCommands()

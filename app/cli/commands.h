@@ -29,7 +29,8 @@ Command bundleCommand();
 Command diagramCommand();
 Command reportCommand();
 Command databasesCommand();
-Command verifyCommand();
+Command statusCommand();
+Command verifyCommand(); ///< The former name of `status`, as a hidden command.
 Command ansibleCommand();
 Command rolloutCommand(); ///< The former name of `deploy`, as a hidden command.
 Command importCommand();

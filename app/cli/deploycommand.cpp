@@ -3,7 +3,7 @@
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
-#include "cluster/clusterinspector.h"
+#include "cli/signin.h"
 #include "deploy/deployment.h"
 #include "export/ansible.h"
 #include "probe/preparedatabases.h"
@@ -72,27 +72,6 @@ std::function<StopRequest()> stopRequestOf(const Interruption &interruption,
     };
 }
 
-SignInQuestions signInQuestionsOf(const CommandContext &context)
-{
-    const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
-        for (const auto &[host, fingerprint] : keys)
-            context.printMessage(u"new key     %1  %2"_s.arg(host, fingerprint));
-        if (context.hasFlag(u"--new-keys"_s) ||
-            context.askYesNo(
-                Text::tr("%n unknown host keys. Trust them?", nullptr, int(keys.size()))))
-            return true;
-        context.printMessage(
-            Text::tr("nothing was changed; use --new-keys to trust unknown host keys"));
-        return false;
-    };
-    const auto askForPassword = [&context](PasswordKind kind, const QString &host) {
-        const QString question = kind == PasswordKind::Ssh ? Text::tr("Password for SSH on %1")
-                                                           : Text::tr("Password for sudo on %1");
-        return promptForPassword(question.arg(host), context).value_or(QString());
-    };
-    return {trustHostKeys, askForPassword};
-}
-
 bool confirmTakeOver(const QString &holder, CommandContext &context)
 {
     if (context.hasFlag(u"--take-over"_s) ||
@@ -124,20 +103,6 @@ bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, Command
         return true;
     context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
     return false;
-}
-
-Result<SshAccess> accessOf(const ClusterPlan &plan, const CommandContext &context)
-{
-    ClusterPlan overridden = plan;
-    if (const QString user = context.text(u"--user"_s); !user.isEmpty())
-        overridden.ssh.user = user;
-    if (const QString owner = context.text(u"--owner"_s); !owner.isEmpty())
-        overridden.ssh.owner = owner;
-    return readSshPassword(overridden, context).map([&overridden](const QString &password) {
-        SshAccess access = sshAccessOf(overridden);
-        access.password = password;
-        return access;
-    });
 }
 
 void printResult(const DeploymentResult &result, CommandContext &context)
@@ -181,7 +146,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
     const std::optional<ClusterWork> work = loadDeploymentWork(kind, context);
     if (!work)
         return;
-    const Result<SshAccess> access = accessOf(work->plan, context);
+    const Result<SshAccess> access = sshAccessOf(work->plan, context);
     if (!access)
         return context.reportError(ExitUsage, access.error());
     const Interruption interruption;
@@ -272,37 +237,14 @@ CommandOption localOption()
 /// Returns the options that deploying and undoing over SSH have in common.
 QList<CommandOption> sshOptions()
 {
-    return {
+    const QList<CommandOption> options{
         {u"--take-over"_s, OptionKind::Flag,
          Text::tr("Takes over the nodes from another deployment that has not finished")},
-        {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")},
-        {u"--user"_s, OptionKind::Text,
-         Text::tr("The SSH user. Default: from the plan, or from your SSH configuration"),
-         u"NAME"_s, Completion::user()},
-        {u"--owner"_s, OptionKind::Text,
-         Text::tr("The user that owns the installation folders and runs the servers. Requires "
-                  "sudo. Default: the owner of each folder, who must be the SSH user unless "
-                  "that is root"),
-         u"NAME"_s, Completion::user()},
-        trustNewHostKeysOption(),
-        settingsOption(),
-        secretsOption()};
+        {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")}};
+    return options + signInOptions();
 }
 
 } // namespace
-
-CommandOption trustNewHostKeysOption()
-{
-    return {u"--new-keys"_s, OptionKind::Flag,
-            Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
-}
-
-CommandOption settingsOption()
-{
-    return {u"--settings"_s, OptionKind::Text,
-            Text::tr("Settings for the hosts, as in settings.yml of `das-setup ansible`"),
-            u"FILE"_s, Completion::file(u"yml"_s)};
-}
 
 Command deployCommand()
 {

@@ -90,11 +90,21 @@ void ClusterInspector::addFormerNode(const KnownNode &node)
     m_inventoryNames.insert(node.displayName(), node.id);
 }
 
+QList<NodeState> ClusterInspector::observe(const QStringList &nodes)
+{
+    return runStatus(nodes, {});
+}
+
 QList<NodeState> ClusterInspector::inspect(const QStringList &nodes)
+{
+    return runStatus(nodes, {u"--members"_s});
+}
+
+QList<NodeState> ClusterInspector::runStatus(const QStringList &nodes, const QStringList &options)
 {
     QList<NodeCommandLine> commands;
     for (const QString &name : nodes)
-        commands.append({name, {u"status"_s, u"--members"_s}});
+        commands.append({name, QStringList{u"status"_s} + options + m_logs[name].nextArguments()});
     const QList<NodeOutput> results = run(commands);
     QList<NodeState> states;
     for (qsizetype i = 0; i < nodes.size(); ++i)
@@ -107,8 +117,7 @@ NodeState ClusterInspector::waitUntilJoined(const QString &witness, const QStrin
     QStringList endpoints;
     for (const QString &name : nodes)
         endpoints.append(node(name).endpoint());
-    return stateOf(witness,
-                   run({{witness, {u"status"_s, u"--wait-for"_s, endpoints.join(u' ')}}}).first());
+    return runStatus({witness}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
 QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
@@ -198,14 +207,20 @@ QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &comma
     return outputs;
 }
 
-NodeState ClusterInspector::stateOf(const QString &name, const NodeOutput &result) const
+NodeState ClusterInspector::stateOf(const QString &name, const NodeOutput &result)
 {
     if (result.failure)
         return {
             .node = name, .observedAt = QDateTime::currentDateTimeUtc(), .failure = result.failure};
     const NodePlan planned = node(name);
-    return readNodeState(name, result.output,
-                         {m_work.plan.cluster.domain, planned.ip, planned.home});
+    const QList<PorcelainLine> lines = parsePorcelain(result.output);
+    NodeState state =
+        readNodeState(name, lines, {m_work.plan.cluster.domain, planned.ip, planned.home});
+    if (!state.failure) {
+        m_logs[name].read(lines);
+        state.log = m_logs[name].facts();
+    }
+    return state;
 }
 
 } // namespace das

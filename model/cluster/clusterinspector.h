@@ -2,6 +2,7 @@
 
 #include "cluster/clusterstate.h"
 #include "cluster/hostsettings.h"
+#include "cluster/remotelog.h"
 #include "export/nodescript.h"
 #include "remote/sshsession.h"
 #include "work/clusterwork.h"
@@ -41,7 +42,10 @@ public:
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
-    /// Returns the current state of each of `nodes`.
+    /// Returns the current state of each of `nodes` at once, without NodeState::members.
+    QList<NodeState> observe(const QStringList &nodes);
+    /// Returns the state of each of `nodes` for a deployment. A restart that is under way on a host
+    /// finishes first.
     QList<NodeState> inspect(const QStringList &nodes);
     /// Inspects `witness` when all of `nodes` have joined it, or when the timeout has passed.
     NodeState waitUntilJoined(const QString &witness, const QStringList &nodes);
@@ -62,7 +66,8 @@ private:
     RemoteCommand remoteCommand(const QString &name, const QByteArray &text,
                                 const QStringList &arguments) const;
     QList<NodeOutput> runScripts(const QList<RemoteCommand> &commands);
-    NodeState stateOf(const QString &name, const NodeOutput &result) const;
+    QList<NodeState> runStatus(const QStringList &nodes, const QStringList &options);
+    NodeState stateOf(const QString &name, const NodeOutput &result);
 
     const ClusterWork &m_work;
     const HostSettings &m_settings;
@@ -74,6 +79,7 @@ private:
     QHash<QString, QString> m_inventoryNames;
     QHash<QString, NodeChanges> m_emptyChanges;
     QHash<QString, QByteArray> m_scriptCache;
+    QHash<QString, RemoteLog> m_logs;
 };
 
 } // namespace das

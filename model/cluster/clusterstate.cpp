@@ -46,6 +46,28 @@ void readFileHashes(const QList<PorcelainLine> &lines, NodeState &state)
         state.fileHashes.insert(path, {});
 }
 
+/// Reads the keys of `node.sh status --observe`.
+void readObservations(const QList<PorcelainLine> &lines, NodeState &state)
+{
+    constexpr int kHexadecimal = 16;
+    const auto value = [&lines](QLatin1StringView key) {
+        return porcelainValues(lines, key).value(0);
+    };
+    state.logAge = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
+    state.serverAge = value("server_age"_L1).toLongLong();
+    if (const QString free = value("free_megabytes"_L1); !free.isEmpty())
+        state.freeMegabytes = free.toLongLong();
+    for (const QString &ports : porcelainValues(lines, "ports"_L1)) {
+        state.openPorts.emplace();
+        for (const QString &port : ports.split(u' ', Qt::SkipEmptyParts))
+            state.openPorts->append(port.toInt(nullptr, kHexadecimal));
+    }
+    state.certificate = serverCertificate(QByteArray::fromHex(value("certificates"_L1).toLatin1()),
+                                          value("key_alias"_L1));
+    for (const QString &executor : porcelainValues(lines, "ended_executor"_L1))
+        state.endedExecutors.append({executor.section(u'\t', 0, 0), executor.section(u'\t', 1)});
+}
+
 } // namespace
 
 const NodeState *ClusterState::find(const QString &node) const
@@ -63,9 +85,9 @@ void ClusterState::update(const NodeState &state)
         *found = state;
 }
 
-NodeState readNodeState(const QString &node, const QByteArray &output, const NodeIdentity &identity)
+NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
+                        const NodeIdentity &identity)
 {
-    const QList<PorcelainLine> lines = parsePorcelain(output);
     const auto value = [&lines](QLatin1StringView key) {
         return porcelainValues(lines, key).value(0);
     };
@@ -87,6 +109,7 @@ NodeState readNodeState(const QString &node, const QByteArray &output, const Nod
     state.indexId = value("index_id"_L1);
     if (state.isRunning())
         state.members = porcelainValues(lines, "member"_L1);
+    readObservations(lines, state);
     state.logHasStart = value("log_has_start"_L1) == "yes"_L1;
     return state;
 }

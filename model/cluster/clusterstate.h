@@ -1,12 +1,14 @@
 #pragma once
 
 /// \file
-/// The observed state of a cluster. ClusterInspector asks the nodes for it, and everything that a
-/// deployment decides is derived from it by functions that contact no host.
+/// The observed state of a cluster. ClusterInspector asks the nodes for it. The diagnosis, and
+/// everything that a deployment decides, are derived from it by functions that contact no host.
 
 #include "cluster/nodehistory.h"
+#include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/clusterplan.h"
+#include "verify/logfacts.h"
 
 #include <QDateTime>
 #include <QSet>
@@ -28,10 +30,16 @@ struct NodeFailure {
     bool isUnreachable = false; ///< True if ssh or sudo has failed, rather than node.sh.
 };
 
+/// An executor of Spark that has ended in the last ten minutes, while its server ran.
+struct EndedExecutor {
+    QString logFile;
+    QString cause; ///< The last exception in that log. May be empty.
+};
+
 /// The observed state of one node: its server process, files, lock and history.
 struct NodeState {
     QString node; ///< The node's ID, or KnownNode::displayName() if the plan no longer has it.
-    QDateTime observedAt = {};
+    QDateTime observedAt = {}; ///< Invalid if the node was not asked, and only `log` is known.
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
@@ -50,6 +58,17 @@ struct NodeState {
     /// logs only members that join after it (facts: logs, members).
     QStringList members = {};
     bool logHasStart = false; ///< False if the log no longer reaches back to the server's start.
+    /// The facts of the last run in the node's log, or the reason why there is no log. That run may
+    /// be an earlier one than `server`.
+    Result<LogFacts> log = LogFacts();
+    qint64 logAge = 0;    ///< The seconds since the log was last written.
+    qint64 serverAge = 0; ///< The seconds since the running process has started.
+    /// The ports on which the running process listens, if the host lets its owner see them.
+    std::optional<QList<int>> openPorts = {};
+    std::optional<qint64> freeMegabytes = {}; ///< The free space in the installation folder.
+    /// The certificate of the key that carbon.xml names, if its keystore is a readable JKS file.
+    std::optional<ServerCertificate> certificate = {};
+    QList<EndedExecutor> endedExecutors = {};
     /// The node's configuration, if it was requested. Passwords appear only if the user gave them.
     std::optional<Snapshot> snapshot = {};
 
@@ -65,8 +84,9 @@ struct ClusterState {
     void update(const NodeState &state);
 };
 
-/// Reads the output of `node.sh status --porcelain`. Incomplete output gives a failure.
-NodeState readNodeState(const QString &node, const QByteArray &output,
+/// Reads the output of `node.sh status --porcelain`, except for the log, which RemoteLog reads.
+/// Incomplete output gives a failure.
+NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
                         const NodeIdentity &identity);
 
 /// Returns the IDs of the running nodes that the logs show in one cluster with the node `memberId`,

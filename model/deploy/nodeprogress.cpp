@@ -19,7 +19,8 @@ void NodeProgress::fail(const NodeFailure &failure)
     log.feed((details.join(u'\n') + u'\n').toUtf8());
     const LogFacts facts = log.facts();
     const auto known = std::ranges::find_if(facts.errors, [](const LoggedError &error) {
-        return error.known->severity == Severity::Error;
+        return error.known->severity == Severity::Error &&
+               (error.kind() == ErrorKind::Fault || error.kind() == ErrorKind::Permanent);
     });
     if (known != facts.errors.end()) {
         message = known->known->translatedMeaning();
@@ -28,8 +29,8 @@ void NodeProgress::fail(const NodeFailure &failure)
         const Issue waiting = waitsForTaskServers(facts);
         message = waiting.message;
         remedy = waiting.fix.label;
-    } else if (facts.others.count > 0) {
-        message = facts.others.text();
+    } else if (!facts.unknownErrors.isEmpty() && !facts.leaderWait.isKnown()) {
+        message = facts.unknownErrors.last().text();
     }
 }
 

@@ -30,7 +30,7 @@ const QString kScriptStart =
 
 /// The parts that even the short script has.
 const QString kCommonParts =
-    u"output owner common server links hosts backups history pack check undo service job status"_s;
+    u"output owner common server links hosts backups history pack check undo service job keystore observe status"_s;
 
 /// A node that starts for the first time waits until one of this many earlier nodes responds.
 constexpr qsizetype kEarlierMemberCount = 3;
@@ -249,7 +249,7 @@ QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &
 {
     const QString text =
         kScriptStart + snapshotVariables(profiles, usualHome) + maskingVariables(profiles) +
-        scriptParts(u"output owner secrets snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
+        scriptParts(u"output owner secrets keystore snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
     return text.toUtf8();
 }
 

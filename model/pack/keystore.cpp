@@ -85,7 +85,8 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     const QByteArrayView subject = readDerValue(certificateFields).content;
     if (!expiryTime.isValid())
         return std::nullopt;
-    return ServerCertificate{expiryTime, subject.contains("WSO2") && subject.contains("localhost")};
+    return ServerCertificate{expiryTime, subject.contains("WSO2") && subject.contains("localhost"),
+                             der.toByteArray()};
 }
 
 } // namespace

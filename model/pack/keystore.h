@@ -7,12 +7,16 @@
 
 namespace das {
 
+/// The user is warned this many days before a certificate expires.
+inline constexpr qint64 kExpiryWarningDays = 90;
+
 /// The TLS certificate that a server presents to its clients.
 struct ServerCertificate {
     QDateTime expiryTime;
     /// True for WSO2's default certificate (CN=localhost, O=WSO2), whose private key is included in
     /// every product pack.
     bool isWso2Default = false;
+    QByteArray der = {}; ///< The complete certificate in DER encoding.
 
     bool operator==(const ServerCertificate &) const = default;
 };

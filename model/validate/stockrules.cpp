@@ -8,8 +8,6 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kExpiryWarningDays = 90;
-
 /// Adds one issue that lists all nodes whose installation folder satisfies `isAffected`. The node
 /// names replace %1 in `message`.
 template <typename Predicate>

@@ -13,37 +13,40 @@ QString endpoint(const QString &host, int port)
 
 } // namespace
 
-ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes)
+ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes,
+                           const ProcessObservations &processes)
     : m_nodes(nodes),
-      m_words(nodes.size())
+      m_processes(processes),
+      m_lastLines(nodes.size())
 {
     nameNodes(plan);
     for (qsizetype a = 0; a < m_nodes.size(); ++a)
         readMembers(a);
     pairByMessages();
+    pairByLostMembers();
     for (qsizetype a = 0; a < m_nodes.size(); ++a)
-        m_clusters.append(isGone(a) ? -1 : a);
+        m_clusters.append(hasEnded(a) || isLostByOthers(a) ? -1 : a);
     joinClusters();
 }
 
 bool ClusterLinks::areJoined(qsizetype a, qsizetype b) const
 {
-    if (leaving(a, b) != nullptr || leaving(b, a) != nullptr)
+    if (isDown(a) || isDown(b) || leaving(a, b) != nullptr || leaving(b, a) != nullptr)
         return false;
-    return (m_clusters[a] >= 0 && m_clusters[a] == m_clusters[b]) || joining(a, b) != nullptr ||
-           joining(b, a) != nullptr || m_messaged.contains(NodePair(a, b));
+    return m_clusters[a] == m_clusters[b] || joining(a, b) != nullptr || joining(b, a) != nullptr ||
+           m_pairs.contains(NodePair(a, b));
 }
 
 const LogMember *ClusterLinks::leaving(qsizetype a, qsizetype b) const
 {
-    const LogMember *word = wordOf(a, b);
-    return word != nullptr && !word->isIn ? word : nullptr;
+    const LogMember *line = lastLineAbout(a, b);
+    return line != nullptr && !line->isIn ? line : nullptr;
 }
 
 const LogMember *ClusterLinks::joining(qsizetype a, qsizetype b) const
 {
-    const LogMember *word = wordOf(a, b);
-    return word != nullptr && word->isIn ? word : nullptr;
+    const LogMember *line = lastLineAbout(a, b);
+    return line != nullptr && line->isIn ? line : nullptr;
 }
 
 QList<LogMember> ClusterLinks::strangers(qsizetype a) const
@@ -65,7 +68,7 @@ qsizetype ClusterLinks::nodeAt(const QString &address) const
 
 void ClusterLinks::nameNodes(const ClusterPlan &plan)
 {
-    // Where a node really listens counts more than where another was to.
+    // The address that a node has really bound takes precedence over a planned one.
     for (qsizetype i = 0; i < m_nodes.size(); ++i) {
         if (m_nodes[i] && m_nodes[i]->localMember.isKnown())
             m_addresses.insert(m_nodes[i]->localMember.value, i);
@@ -86,14 +89,13 @@ void ClusterLinks::readMembers(qsizetype a)
         const qsizetype b = byAddress >= 0 ? byAddress : nodeAt(member.name);
         if (b < 0 || b == a)
             continue;
-        const LogMember *&word = m_words[a][b];
-        if (word == nullptr || word->fact.time <= member.fact.time)
-            word = &member;
+        const LogMember *&line = m_lastLines[a][b];
+        if (line == nullptr || line->fact.time <= member.fact.time)
+            line = &member;
     }
 }
 
-/// A request to synchronise that one node sent and another received went through the cluster
-/// (facts: logs, synchronizer).
+/// Pairs the sender of a request to synchronize with its receivers (facts: logs, synchronizer).
 void ClusterLinks::pairByMessages()
 {
     QHash<QString, qsizetype> senders;
@@ -108,24 +110,47 @@ void ClusterLinks::pairByMessages()
             continue;
         for (const QString &id : m_nodes[b]->heard) {
             if (const qsizetype a = senders.value(id, b); a != b)
-                m_messaged.insert(NodePair(a, b));
+                m_pairs.insert(NodePair(a, b));
         }
     }
 }
 
-bool ClusterLinks::isGone(qsizetype a) const
+/// Pairs the nodes that have seen the same run of a member leave. That member may have been the
+/// only one that had logged both of them.
+void ClusterLinks::pairByLostMembers()
 {
-    if (m_nodes[a] && m_nodes[a]->stopped.isKnown())
-        return true;
+    QHash<QString, qsizetype> firstWitnesses;
+    for (qsizetype a = 0; a < m_nodes.size(); ++a) {
+        if (!m_nodes[a] || hasEnded(a))
+            continue;
+        for (const LogMember &member : m_nodes[a]->members) {
+            if (member.isIn)
+                continue;
+            if (const qsizetype witness = firstWitnesses.value(member.id, a); witness != a)
+                m_pairs.insert(NodePair(a, witness));
+            else
+                firstWitnesses.insert(member.id, a);
+        }
+    }
+}
+
+bool ClusterLinks::hasEnded(qsizetype a) const
+{
+    const std::optional<ProcessObservation> process = m_processes.value(a);
+    return (process && !process->isRunning) || (m_nodes[a] && m_nodes[a]->stopped.isKnown());
+}
+
+bool ClusterLinks::isLostByOthers(qsizetype a) const
+{
     for (qsizetype b = 0; b < m_nodes.size(); ++b) {
-        // In a split both say that the other left; of a node that died only one can.
-        if (b != a && leaving(b, a) != nullptr && leaving(a, b) == nullptr)
+        // In a split brain, each side logs that the other has left. A dead node logs nothing.
+        if (b != a && !hasEnded(b) && leaving(b, a) != nullptr && leaving(a, b) == nullptr)
             return true;
     }
     return false;
 }
 
-/// Who is in one cluster with a node that runs is in one with all others that are.
+/// Merges the clusters of all nodes that are joined directly.
 void ClusterLinks::joinClusters()
 {
     const auto join = [this](qsizetype a, qsizetype b) {
@@ -135,23 +160,26 @@ void ClusterLinks::joinClusters()
             std::ranges::replace(m_clusters, second, first);
     };
     for (qsizetype a = 0; a < m_nodes.size(); ++a) {
-        for (const qsizetype b : m_words[a].keys())
+        for (const qsizetype b : m_lastLines[a].keys())
             join(a, b);
     }
-    for (const auto &[a, b] : m_messaged)
+    for (const auto &[a, b] : m_pairs)
         join(a, b);
 }
 
-/// What `a` last logged about the present run of `b`. A line about an earlier run has another id
-/// and is older than the present one; after a merge the id is new too, but the line is younger.
-const LogMember *ClusterLinks::wordOf(qsizetype a, qsizetype b) const
+/// Returns the last line in which `a` has logged the current run of `b`, or nullptr. A line about
+/// an earlier run has another member ID and precedes the current run. After two clusters have
+/// merged, the ID is new too, but the line is later.
+const LogMember *ClusterLinks::lastLineAbout(qsizetype a, qsizetype b) const
 {
-    const LogMember *word = m_words[a].value(b, nullptr);
-    if (word == nullptr || !m_nodes[b])
-        return word;
+    const LogMember *line = m_lastLines[a].value(b, nullptr);
+    if (line == nullptr || !m_nodes[b])
+        return line;
     const LogFacts &other = *m_nodes[b];
-    const bool isOtherRun = other.localId.isKnown() && other.localId.value != word->id;
-    return isOtherRun && word->fact.time < other.run.time ? nullptr : word;
+    if (!other.any.isKnown() && m_processes.value(b)) // The new run has not logged anything yet.
+        return nullptr;
+    const bool isOtherRun = other.localId.value != line->id;
+    return isOtherRun && line->fact.time < other.run.time ? nullptr : line;
 }
 
 } // namespace das

@@ -11,29 +11,42 @@
 
 namespace das {
 
-/// Which nodes are in one cluster, as all logs together tell. A node logs only those that join once
-/// it has started (facts: logs, members), and of two that start together neither logs the other:
-/// they are in one cluster if a third, live node took both in. Nodes are indexes into the plan.
-/// Keeps references to its arguments.
+/// The observations that a host has sent with its log. A copied log has none.
+struct ProcessObservation {
+    bool isRunning = false;
+    qint64 logAge = 0;    ///< The seconds since the server last wrote to its log.
+    QString indexId = {}; ///< The index node ID from the node's files. May be empty.
+};
+
+/// Has one entry for each node of the plan, or none if no host was asked.
+using ProcessObservations = QList<std::optional<ProcessObservation>>;
+
+/// Combines the logs of all nodes to find out which nodes are in one cluster.
+///
+/// A node logs only the members that join after it (facts: logs, members). Two nodes that start
+/// together never log each other, so they count as joined if a third, live node has logged both.
+/// Nodes are given as indexes into the plan. The object refers to its constructor's arguments.
 class ClusterLinks {
 public:
-    ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes);
+    ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes,
+                 const ProcessObservations &processes);
 
     bool areJoined(qsizetype a, qsizetype b) const;
-    /// The line in the log of `a` that says that `b` left and that nothing has overtaken; nullptr
-    /// if there is none.
+    /// Returns the line in which `a` has logged that the current run of `b` left, or nullptr.
     const LogMember *leaving(qsizetype a, qsizetype b) const;
-    /// The line in the log of `a` that says that the present run of `b` joined; nullptr if none.
+    /// Returns the line in which `a` has logged that the current run of `b` joined, or nullptr.
     const LogMember *joining(qsizetype a, qsizetype b) const;
-    /// Members in the log of `a` that are no nodes of the plan.
+    /// Returns the members in the log of `a` that are not nodes of the plan.
     QList<LogMember> strangers(qsizetype a) const;
-    /// Whether the node runs, as far as its own log and those of the others tell.
-    bool isLive(qsizetype a) const { return m_nodes[a] && m_clusters[a] >= 0; }
-    /// The node with this "address:port"; -1 if there is none.
+    /// Returns true if the node is stopped, or if other nodes have lost it without its noticing.
+    bool isDown(qsizetype a) const { return m_clusters[a] < 0; }
+    /// Returns true if the node has a log and is not down.
+    bool isLive(qsizetype a) const { return m_nodes[a] && !isDown(a); }
+    /// Returns the node with this "address:port", or -1.
     qsizetype nodeAt(const QString &address) const;
 
 private:
-    /// Two nodes in no particular order, by their indexes in the plan.
+    /// Two nodes in no particular order.
     struct NodePair {
         NodePair(qsizetype a, qsizetype b) : lower(qMin(a, b)), higher(qMax(a, b)) {}
         auto operator<=>(const NodePair &) const = default;
@@ -45,15 +58,20 @@ private:
     void nameNodes(const ClusterPlan &plan);
     void readMembers(qsizetype a);
     void pairByMessages();
-    bool isGone(qsizetype a) const;
+    void pairByLostMembers();
+    bool hasEnded(qsizetype a) const;
+    bool isLostByOthers(qsizetype a) const;
     void joinClusters();
-    const LogMember *wordOf(qsizetype a, qsizetype b) const;
+    const LogMember *lastLineAbout(qsizetype a, qsizetype b) const;
 
     const QList<Result<LogFacts>> &m_nodes;
+    const ProcessObservations &m_processes;
     QHash<QString, qsizetype> m_addresses;
-    QList<QHash<qsizetype, const LogMember *>> m_words; ///< by node: the last about each other
-    std::set<NodePair> m_messaged;
-    QList<qsizetype> m_clusters; ///< by node: the first one of its cluster; -1: it does not run
+    /// For each node, its last line about each other node.
+    QList<QHash<qsizetype, const LogMember *>> m_lastLines;
+    std::set<NodePair> m_pairs; ///< Nodes that have seen the same message or the same loss.
+    /// For each node, the index of one node that represents its cluster, or -1 if it is down.
+    QList<qsizetype> m_clusters;
 };
 
 } // namespace das

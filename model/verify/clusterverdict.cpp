@@ -1,93 +1,46 @@
 #include "verify/clusterverdict.h"
 
-#include "support/text.h"
 #include "verify/verdictchecks.h"
+
+#include <array>
 
 namespace das {
 
 namespace {
 
-/// Of errors that the table does not know.
-constexpr const char *kOtherErrors = "log.errors";
-
-void addKnownErrors(const LogFacts &facts, QList<Issue> &issues)
+/// Returns the checks in the order in which their issues are shown.
+std::array<std::span<const Check>, 4> allChecks()
 {
-    for (const LoggedError &error : facts.errors)
-        issues.append({.id = error.known->id,
-                       .severity = error.known->severity,
-                       .message = error.known->translatedMeaning(),
-                       .detail = u"\"%1\""_s.arg(error.text()),
-                       .fix = {error.known->translatedFix()},
-                       .place = error.place,
-                       .count = error.count});
+    return {startChecks(), memberChecks(), indexChecks(), roleChecks()};
 }
 
-void addOtherErrors(const LogFacts &facts, QList<Issue> &issues)
+void addLoggedErrors(const VerdictInput &c, const QList<LoggedError> &errors, bool isAnyNodeDown)
 {
-    if (facts.others.count > 0)
-        issues.append({.id = QString::fromLatin1(kOtherErrors),
-                       .severity = Severity::Warning,
-                       .message = Text::tr("Other errors"),
-                       .detail = u"\"%1\""_s.arg(facts.others.text()),
-                       .fix = {Text::tr("Read the log from this line")},
-                       .place = facts.others.place,
-                       .count = facts.others.count});
-}
-
-QString stateOf(const VerdictInput &c)
-{
-    if (!c.hasFacts())
-        return Text::tr("no log");
     const LogFacts &facts = c.facts();
-    QStringList parts;
-    if (facts.stopped.isKnown())
-        parts.append(Text::tr("stopped"));
-    else if (facts.started.isKnown())
-        parts.append(Text::tr("started in %1 s").arg(facts.started.value));
-    else if (facts.run.isKnown())
-        parts.append(Text::tr("not started"));
-    if (facts.coordinator.isKnown())
-        parts.append(Text::tr("coordinator"));
-    if (facts.storesUp.isKnown())
-        parts.append(Text::tr("stores running"));
-    if (facts.sparkMaster.isKnown())
-        parts.append(Text::tr("Spark master"));
-    if (facts.sparkWorker.isKnown())
-        parts.append(Text::tr("Spark worker"));
-    if (facts.sparkClient.isKnown())
-        parts.append(Text::tr("Spark client"));
-    if (facts.haRole.isKnown())
-        parts.append(Text::tr("HA %1").arg(facts.haRole.value.toLower()));
-    if (facts.eventSink.isKnown())
-        parts.append(storesEvents(facts) ? Text::tr("stores events")
-                                         : Text::tr("does not store events"));
-    if (facts.commit.isKnown())
-        parts.append(Text::tr("commits artifacts"));
-    return parts.join(u", "_s);
+    RunTimes times{.started = {}, .now = secondsOfLogTime(facts.last.time)};
+    if (facts.started.isKnown() || !facts.run.isKnown())
+        times.started = secondsOfLogTime(facts.started.time);
+    // The errors of a stopped server are judged as of its end, because they may explain it.
+    if (const std::optional<ProcessObservation> process = c.process(); process && !c.isDown())
+        times.now += process->logAge;
+    for (const LoggedError &error : errors) {
+        if (error.kind() != ErrorKind::Outage || !isAnyNodeDown) // That node has the issue.
+            c.issues.append(issueOf(error, times));
+    }
 }
 
-NodeVerdict judge(const ProductProfile &profile, const ClusterPlan &plan,
-                  const QList<Result<LogFacts>> &nodes, const ClusterLinks &links, qsizetype index)
+void judgeNode(VerdictInput c, bool isAnyNodeDown)
 {
-    NodeVerdict verdict;
-    VerdictInput c{profile, plan, nodes, links, verdict.issues, index};
-    verdict.node = c.node().id;
-    verdict.state = stateOf(c);
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        if (other != c.index)
-            (c.links.areJoined(c.index, other) ? verdict.members : verdict.missing)
-                .append(c.plan.nodes[other].id);
-    }
-    addKnownErrors(c.facts(), verdict.issues); // causes stand before what follows from them
-    for (const std::span<const Check> checks : {memberChecks(), roleChecks()}) {
+    addLoggedErrors(c, c.facts().errors, isAnyNodeDown);
+    for (const std::span<const Check> checks : allChecks()) {
         for (const Check &check : checks) {
             c.check = &check;
-            check.judge(c);
+            if (check.includesDownNodes || !c.isDown())
+                check.judge(c);
         }
     }
-    addOtherErrors(c.facts(), verdict.issues);
-    std::ranges::stable_sort(verdict.issues, std::greater{}, &Issue::severity);
-    return verdict;
+    addLoggedErrors(c, c.facts().unknownErrors, isAnyNodeDown);
+    std::ranges::stable_sort(c.issues, std::greater{}, &Issue::severity);
 }
 
 } // namespace
@@ -98,14 +51,39 @@ const LogFacts &VerdictInput::facts() const
     return nodes[index] ? *nodes[index] : none;
 }
 
-QStringList VerdictInput::others(const std::function<bool(const VerdictInput &)> &isSo) const
+bool VerdictInput::isStarting() const
+{
+    if (isDown())
+        return false;
+    return hasFacts() ? facts().run.isKnown() && !facts().started.isKnown()
+                      : nodes[index] && process();
+}
+
+qint64 VerdictInput::ageOf(const LogFact &fact) const
+{
+    const std::optional<ProcessObservation> observed = process();
+    const qint64 now =
+        observed ? secondsOfLogTime(facts().last.time) + observed->logAge : newestLogTime;
+    return now - secondsOfLogTime(fact.time);
+}
+
+QStringList VerdictInput::others(const Predicate &predicate) const
 {
     QStringList ids;
     for (qsizetype other = 0; other < nodes.size(); ++other) {
-        if (other != index && isSo(at(other)))
+        if (other != index && predicate(at(other)))
             ids.append(plan.nodes[other].id);
     }
     return ids;
+}
+
+qsizetype VerdictInput::firstNode(const Predicate &predicate) const
+{
+    for (qsizetype other = 0; other < nodes.size(); ++other) {
+        if (predicate(at(other)))
+            return other;
+    }
+    return -1;
 }
 
 void VerdictInput::add(const FileLocation &place, const QString &message, const QString &fix) const
@@ -117,27 +95,37 @@ void VerdictInput::add(const FileLocation &place, const QString &message, const 
                    .place = place});
 }
 
-bool NodeVerdict::isFine() const
-{
-    return missing.isEmpty() &&
-           std::ranges::find(issues, Severity::Error, &Issue::severity) == issues.end();
-}
-
 QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<Result<LogFacts>> &nodes)
+                                const QList<Result<LogFacts>> &nodes,
+                                const ProcessObservations &processes)
 {
     Q_ASSERT(nodes.size() == plan.nodes.size());
-    const ClusterLinks links(plan, nodes);
-    QList<NodeVerdict> verdicts;
-    for (qsizetype index = 0; index < nodes.size(); ++index)
-        verdicts.append(judge(profile, plan, nodes, links, index));
+    const ClusterLinks links(plan, nodes, processes);
+    qint64 newestLogTime = 0;
+    bool isAnyNodeDown = false;
+    for (qsizetype index = 0; index < nodes.size(); ++index) {
+        if (nodes[index])
+            newestLogTime = std::max(newestLogTime, secondsOfLogTime(nodes[index]->last.time));
+        isAnyNodeDown = isAnyNodeDown || links.isDown(index);
+    }
+    QList<NodeVerdict> verdicts(nodes.size());
+    for (qsizetype index = 0; index < nodes.size(); ++index) {
+        NodeVerdict &verdict = verdicts[index];
+        const VerdictInput c{profile, plan,          nodes,          processes,
+                             links,   newestLogTime, verdict.issues, index};
+        verdict.node = c.node().id;
+        verdict.isDown = c.isDown();
+        verdict.members = c.others(
+            [&](const VerdictInput &other) { return links.areJoined(index, other.index); });
+        judgeNode(c, isAnyNodeDown);
+    }
     return verdicts;
 }
 
 QStringList verdictIds()
 {
-    QStringList ids{QString::fromLatin1(kOtherErrors)};
-    for (const std::span<const Check> checks : {memberChecks(), roleChecks()}) {
+    QStringList ids;
+    for (const std::span<const Check> checks : allChecks()) {
         for (const Check &check : checks)
             ids.append(QString::fromLatin1(check.id));
     }

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Finds issues in the logs of all nodes together. diagnose() combines the result with what the
+/// hosts have observed about their processes, ports and files.
+
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 #include "verify/clusterlinks.h"
@@ -10,23 +14,25 @@
 
 namespace das {
 
+/// The IDs of the issues to which a deployment reacts.
+inline constexpr QLatin1StringView kDroppedIndexerIssue{"index.dropped"};
+inline constexpr QLatin1StringView kUnownedShardsIssue{"index.shards"};
+
+/// The conclusions from the logs about one node.
 struct NodeVerdict {
     QString node;
-    QString state;       ///< "started in 40 s, coordinator", for people
-    QStringList members; ///< nodes that are proved to be in one cluster with it
-    QStringList missing; ///< all others
-    QList<Issue> issues;
-
-    /// All members there and no issue of severity error.
-    bool isFine() const;
+    bool isDown = false; ///< See ClusterLinks::isDown().
+    QStringList members; ///< The nodes that the logs show in one cluster with this one.
+    QList<Issue> issues; ///< Sorted by severity. A cause comes before its consequences.
 };
 
-/// Judges all logs together, one verdict for each node in the order of the plan. `nodes` are in
-/// that order too: what its log tells, or why it has none.
+/// Returns one verdict for each node of `plan`. `nodes` has the facts of each node's log in the
+/// same order, or the reason why the node has no log.
 QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<Result<LogFacts>> &nodes);
+                                const QList<Result<LogFacts>> &nodes,
+                                const ProcessObservations &processes = {});
 
-/// The ids of all issues but the known errors', for tests.
+/// Returns the IDs of all checks. Logged errors have other IDs.
 QStringList verdictIds();
 
 } // namespace das

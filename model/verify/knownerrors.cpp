@@ -27,15 +27,29 @@ Severity readSeverity(StrictXmlReader &xml, const QDomElement &element)
     return Severity::Error;
 }
 
+ErrorKind readErrorKind(StrictXmlReader &xml, const QDomElement &element)
+{
+    static const QHash<QString, ErrorKind> kinds{{u"fault"_s, ErrorKind::Fault},
+                                                 {u"permanent"_s, ErrorKind::Permanent},
+                                                 {u"traffic"_s, ErrorKind::Traffic},
+                                                 {u"sporadic"_s, ErrorKind::Sporadic},
+                                                 {u"outage"_s, ErrorKind::Outage}};
+    const QString name = element.attribute(u"kind"_s, u"fault"_s);
+    if (!kinds.contains(name))
+        xml.recordError(element, u"there is no kind \"%1\""_s.arg(name));
+    return kinds.value(name);
+}
+
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
     if (element.tagName() != "error"_L1)
         xml.recordError(element, u"unknown element <%1>"_s.arg(element.tagName()));
     xml.checkAttributes(element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
-                        {u"severity"_s, u"logger"_s, u"also"_s, u"until-started"_s});
+                        {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"until-started"_s});
     xml.checkEmpty(element);
     return {.id = element.attribute(u"id"_s),
             .severity = readSeverity(xml, element),
+            .kind = readErrorKind(xml, element),
             .logger = element.attribute(u"logger"_s),
             .signs = element.attribute(u"signs"_s).split(u'|'),
             .also = element.attribute(u"also"_s),
@@ -85,7 +99,7 @@ private:
         const KnownError *row;
     };
 
-    static constexpr qsizetype kLetters = 3; // that tell most signs apart
+    static constexpr qsizetype kLetters = 3; // Three letters tell most signs apart.
     static constexpr size_t kPlaces = 4096;
 
     static size_t placeOf(QStringView text)
@@ -97,7 +111,7 @@ private:
     std::array<std::vector<Sign>, kPlaces> m_signs;
 };
 
-/// Apart from the row's signs.
+/// Returns true if the event meets all conditions of the row other than its signs.
 bool fits(const KnownError &row, const LogEvent &event, QStringView logger)
 {
     // Nearly all events are below WARN.

@@ -11,31 +11,44 @@
 
 namespace das {
 
-/// What a server writes when something well known is wrong, and what that means: a row of
-/// resources/verify/knownerrors.xml, which says how it is read.
+/// Decides for how long a logged error describes the present state of a server.
+enum class ErrorKind : quint8 {
+    /// Counts while it is recent. If it is logged during the start, it counts until the next start,
+    /// because the server does not activate a failed component again.
+    Fault,
+    Permanent, ///< Counts until the server restarts.
+    Traffic,   ///< Affects single events, and is expected until the server has started.
+    Sporadic,  ///< Counts only if it is repeated after the start. Unknown errors are of this kind.
+    Outage,    ///< Follows from the outage of another node, and ends soon after that node is back.
+};
+
+/// A row of resources/verify/knownerrors.xml: the text that a server logs for a well-known problem,
+/// its meaning and its remedy. That file describes how a row is matched.
 struct KnownError {
     QString id;
     Severity severity = Severity::Error;
-    QString logger; ///< without its package; empty: any
-    QStringList signs;
-    QString also;
-    QByteArray meaning;     ///< untranslated
-    QByteArray fix;         ///< untranslated
-    bool isOfStart = false; ///< it fits only until the start is complete
+    ErrorKind kind = ErrorKind::Fault;
+    QString logger;         ///< The class name without its package. Empty matches any class.
+    QStringList signs;      ///< The event must contain one of these texts.
+    QString also;           ///< The event must contain this text too.
+    QByteArray meaning;     ///< The untranslated message of the issue.
+    QByteArray fix;         ///< The untranslated remedy.
+    bool isOfStart = false; ///< True if the row matches only until the start is complete.
 
     QString translatedMeaning() const;
     QString translatedFix() const;
 };
 
 /// Reads a table in the format of knownerrors.xml. Fails with `file` and the line if the XML is not
-/// well-formed, or if an element, attribute or severity is unknown or an attribute is missing.
+/// well-formed, if an element, attribute, severity or kind is unknown, or if an attribute is
+/// missing.
 Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file);
 
 /// Returns the table that is built into the program.
 const QList<KnownError> &knownErrors();
 
-/// The first row that fits an event, before or after the start is complete; nullptr if there is
-/// none.
+/// Returns the first row that matches `event`, or nullptr. `isStarted` tells whether the server had
+/// completed its start when it logged the event.
 const KnownError *knownErrorOf(const LogEvent &event, bool isStarted);
 
 } // namespace das

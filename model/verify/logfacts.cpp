@@ -7,12 +7,10 @@ namespace das {
 
 namespace {
 
-// A log may say anything any number of times.
+// These limits bound the memory for any log.
 constexpr qsizetype kMaxEntries = 4096;
 constexpr qsizetype kMaxMessages = 256;
 constexpr qsizetype kMaxTextLength = 200;
-constexpr qsizetype kMaxQuoteLength = 400;  ///< reasons stand at the end of a line
-constexpr qsizetype kMaxBeforeLength = 160; ///< of what stands before its cause
 
 using Match = QRegularExpressionMatch;
 
@@ -21,7 +19,7 @@ LogFact factOf(const LogEvent &event, const QString &value)
     return {value.left(kMaxTextLength), event.time, event.place};
 }
 
-/// Fills an entry of a table that must not grow without end.
+/// Inserts or replaces an entry, unless that would make the map too large.
 template <typename T>
 void enter(QMap<QString, T> &map, const QString &key, const T &value)
 {
@@ -36,15 +34,14 @@ void enterMessage(QStringList &ids, const QString &id)
         ids.removeFirst();
 }
 
-/// All that is known is of the last run.
 void runBegan(LogFacts &facts, const LogEvent &event, const Match &)
 {
     facts = {};
     facts.run = facts.any = facts.last = factOf(event, {});
 }
 
-/// "/10.0.0.5:4000" where the other node's localMemberHost is an address, "name/10.0.0.5:4000"
-/// where it is a name (facts: logs, members).
+/// The line has "/10.0.0.5:4000" if the other node's localMemberHost is an address, and
+/// "name/10.0.0.5:4000" if it is a name (facts: logs, members).
 void memberChanged(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     const QString name = match.captured(3);
@@ -58,7 +55,7 @@ void memberChanged(LogFacts &facts, const LogEvent &event, const Match &match)
     member.fact = factOf(event, address);
     enter(facts.members, address, member);
     if (!member.isIn && facts.groupLeader.value == address)
-        facts.groupLeader = {}; // the next one is not logged on every node
+        facts.groupLeader = {}; // Not every node logs the next leader.
 }
 
 void groupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match)
@@ -85,7 +82,8 @@ void haPeer(LogFacts &facts, const LogEvent &event, const Match &match)
 
 void tasksWaited(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    enter(facts.waitingTasks, match.captured(2), factOf(event, match.captured(1)));
+    if (!facts.waitingTasks.contains(match.captured(2))) // The first line shows the duration.
+        enter(facts.waitingTasks, match.captured(2), factOf(event, match.captured(1)));
 }
 
 void tasksActivated(LogFacts &facts, const LogEvent &, const Match &match)
@@ -104,9 +102,55 @@ void heardOthers(LogFacts &facts, const LogEvent &, const Match &match)
     enterMessage(facts.heard, match.captured(1));
 }
 
-/// A line that says something: either it fills `fact` with the first group, or `take` reads it.
+/// A running server logs this line too, whenever a member leaves, but then it waits for nothing.
+void leaderAwaited(LogFacts &facts, const LogEvent &event, const Match &)
+{
+    if (!facts.leaderWait.isKnown() && !facts.storesUp.isKnown() && !facts.indexing.isKnown())
+        facts.leaderWait = factOf(event, {});
+}
+
+void leaderFound(LogFacts &facts, const LogEvent &, const Match &)
+{
+    facts.leaderWait = {};
+}
+
+/// Reads "{0={ID=Member [10.0.0.5]:4000 this, ID=null}, 1={...}}".
+void shardsMapped(LogFacts &facts, const LogEvent &event, const Match &match)
+{
+    static const QRegularExpression shard(uR"(\d+=\{([^{}]*)\})"_s);
+    static const QRegularExpression owner(uR"(([^\s=,]+)=(?:null|Member \[([^\]]*)\](:\d+)))"_s);
+    facts.shardMapping = factOf(event, {});
+    facts.shards.clear();
+    for (const Match &shardMatch : shard.globalMatch(match.captured(1))) {
+        QList<ShardOwner> &owners = facts.shards.emplaceBack();
+        for (const Match &found : owner.globalMatch(shardMatch.captured(1)))
+            owners.append({found.captured(1), found.captured(2) + found.captured(3)});
+    }
+}
+
+void portOpened(LogFacts &facts, const LogEvent &, const Match &match)
+{
+    static const QHash<QString, QString> portIds{{u"HTTPS"_s, u"https"_s},
+                                                 {u"Thrift"_s, u"thrift"_s},
+                                                 {u"Thrift SSL"_s, u"thrift.ssl"_s},
+                                                 {u"TCP"_s, u"binary"_s},
+                                                 {u"SSL"_s, u"binary.ssl"_s}};
+    facts.ports.insert(portIds[match.captured(1)], match.captured(2).toInt());
+}
+
+/// Forgets the failure of an artifact that the server has deployed since.
+void artifactDeployed(LogFacts &facts, const LogEvent &, const Match &match)
+{
+    facts.errors.removeIf([&match](const LoggedError &error) {
+        return error.known->kind == ErrorKind::Permanent &&
+               error.last.message.contains(match.captured(1));
+    });
+}
+
+/// A pattern for a line that states a fact. The line either sets `fact` to the first group of the
+/// pattern, or is passed to `take`. A pattern begins with fixed text, which speeds up the search.
 struct FactRow {
-    const char *loggers; ///< classes without their packages, separated by blanks
+    const char *loggers; ///< Class names without their packages, separated by spaces.
     const char *pattern;
     LogFact LogFacts::*fact = nullptr;
     void (*take)(LogFacts &facts, const LogEvent &event, const Match &match) = nullptr;
@@ -117,15 +161,23 @@ constexpr const char *kSchemes = "WKABasedMembershipScheme MulticastBasedMembers
                                  "AWSBasedMembershipScheme GeneralMembershipScheme";
 constexpr const char *kSpark = "SparkAnalyticsExecutor";
 
-/// The lines that tell of the cluster (facts: logs, roles). From carbon-analytics 1.3.25 on, those
-/// of Spark begin with a prefix in brackets, so that they are looked for anywhere in the message.
+constexpr const char *kIndexer = "IndexNodeCoordinator";
+constexpr const char *kDataService = "AnalyticsDataServiceImpl";
+
+/// The lines that describe the cluster (facts: logs, roles). From carbon-analytics 1.3.25 on, those
+/// of Spark begin with a prefix in brackets, so their patterns are not anchored.
 const FactRow kFactRows[] = {
     {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, runBegan},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
      "^Waiting for required OSGi services: (.*?),?$", &LogFacts::waitsFor},
     {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::waitsFor},
-    {"CarbonServerManager", "^(Shutdown hook triggered|Halting JVM)", &LogFacts::stopped},
+    {"CarbonServerManager", "^Shutdown hook triggered", &LogFacts::stopped},
+    {"CarbonServerManager", "^Halting JVM", &LogFacts::stopped},
+    {"HttpsTransportListener", "^(HTTPS) port *: (\\d+)", nullptr, portOpened},
+    {"ThriftDataReceiver", "^(Thrift|Thrift SSL) port : (\\d+)", nullptr, portOpened},
+    {"BinaryDataReceiver", "^Started Binary (TCP|SSL) Transport on port : (\\d+)", nullptr,
+     portOpened},
     {"ClusterGroupCommunicator TaskServiceImpl",
      "^Waiting for (\\d+) \\[([^\\]]*)\\] task executor nodes", nullptr, tasksWaited},
     {"ClusterGroupCommunicator TaskServiceImpl", "^All task servers activated for \\[([^\\]]*)\\]",
@@ -145,15 +197,15 @@ const FactRow kFactRows[] = {
      "^Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__\\..*"
      "current leader = Member \\[([^\\]]*)\\]:(\\d+)",
      nullptr, groupLeader},
+    {"AnalyticsClusterManagerImpl", "^Checking for leader of the Group : __ANALYTICS", nullptr,
+     leaderAwaited},
     {"AnalyticsClusterManagerImpl", "^Member Removed Event : Member \\[([^\\]]*)\\]:(\\d+)",
      nullptr, groupMemberLeft},
 
     {kSpark, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocal},
     {kSpark, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
-    {kSpark, "Redundant master count reached", &LogFacts::sparkEnough},
     {kSpark, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorker},
     {kSpark, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
-    {kSpark, "This node is now the CARBON CLUSTERING LEADER", &LogFacts::sparkLeader},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
@@ -165,10 +217,20 @@ const FactRow kFactRows[] = {
     {"EventHandler", "^CEP sync publisher (initiated|disconnected) (?:to|from) Member '([^']*)'",
      nullptr, haPeer},
 
-    {"AnalyticsDataServiceImpl",
-     "^(?:Data purging is (?:enabled|disabled) in this node|Current Node Data Purging: )",
-     &LogFacts::storesUp},
-    {"IndexNodeCoordinator", "Current Node Indexing: (Yes|No)", &LogFacts::indexing},
+    {kDataService, "^Data purging is (?:enabled|disabled) in this node", &LogFacts::storesUp},
+    {kDataService, "^Current Node Data Purging: ", &LogFacts::storesUp},
+    {kDataService, "^Data purging is ", nullptr, leaderFound},
+    {kDataService, "^Current Node Data Purging: ", nullptr, leaderFound},
+    {kIndexer, "^My Analytics Node ID: (\\S+)", &LogFacts::indexId},
+    {kIndexer, "^My Analytics Node ID: ", nullptr, leaderFound},
+    {kIndexer, "^Indexing Initialized: ", nullptr, leaderFound},
+    {kIndexer, "^Indexing Initialized: CLUSTERED (.*)", nullptr, shardsMapped},
+    {kIndexer, "^Indexing node left, current shard mapping: (.*)", nullptr, shardsMapped},
+    {kIndexer, "Current Node Indexing: (Yes|No)", &LogFacts::indexing},
+    {"AnalyticsEventStoreDeployer", "^Deployed successfully analytics event store: (\\S+)", nullptr,
+     artifactDeployed},
+    {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
+     artifactDeployed},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexing},
     {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryUp},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
@@ -195,18 +257,24 @@ RowsByLogger compiledRows()
     return rows;
 }
 
-/// What stands in every message of which a row or a known error reads something, by class.
+/// Returns the fixed text with which the pattern of `row` begins. It may be empty.
+QByteArray fixedTextOf(const FactRow &row)
+{
+    const std::string_view pattern(row.pattern + (*row.pattern == '^' ? 1 : 0));
+    return {pattern.data(),
+            qsizetype(std::min(pattern.size(), pattern.find_first_of("\\()[]{}.*+?|$")))};
+}
+
+/// Returns, by class name, texts of which every message that a row or a known error reads has one.
 QHash<QByteArray, QByteArrayList> fixedParts()
 {
     QHash<QByteArray, QByteArrayList> parts;
     for (const FactRow &row : kFactRows) {
-        const std::string_view pattern(row.pattern + (*row.pattern == '^' ? 1 : 0));
-        const std::string_view part = pattern.substr(0, pattern.find_first_of("\\()[]{}.*+?|$"));
         for (const QByteArray &logger : QByteArray(row.loggers).split(' '))
-            parts[logger].append(QByteArray(part.data(), qsizetype(part.size())));
+            parts[logger].append(fixedTextOf(row));
     }
     for (const KnownError &error : knownErrors())
-        parts[error.logger.toLatin1()].append(QByteArray()); // its signs may stand below
+        parts[error.logger.toLatin1()].append(QByteArray()); // Its signs may be in later lines.
     return parts;
 }
 
@@ -232,82 +300,22 @@ void collectFromRows(LogFacts &facts, const LogEvent &event, const QString &logg
     }
 }
 
-/// A text in one line, which may name an account but no password.
-QString quoted(QString text)
-{
-    static const QRegularExpression password(
-        u"(password[\"']?\\s*[=:]\\s*)(?!(?:YES|NO)\\))(?:\"[^\"]*\"?|'[^']*'?|[^\\s&;]+)"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression account(u"://[^/\\s]*@"_s);
-    text.replace(password, u"\\1***"_s).replace(account, u"://***@"_s);
-    text.truncate(kMaxQuoteLength);
-    std::ranges::replace_if(
-        text, [](QChar c) { return c.category() == QChar::Other_Control; }, u' ');
-    return text;
-}
-
-/// The innermost exception below an event, unless the event says its reason itself:
-/// " Caused by: PoolExhaustedException: Pool empty"
-QString causeOf(const LogEvent &event)
-{
-    static const QRegularExpression exception(
-        u"^(?:Caused by: )?(?:[\\w$]+\\.)+(\\w*(?:Exception|Error)\\b(?:: )?(.*))$"_s,
-        QRegularExpression::MultilineOption);
-    Match last;
-    for (const Match &match : exception.globalMatch(event.more))
-        last = match;
-    const QString reason = last.captured(2);
-    if (!last.hasMatch() || (!reason.isEmpty() && event.message.contains(reason)))
-        return {};
-    return quoted(last.captured(1));
-}
-
-/// OSGi describes whole components before the cause comes: that stands first then.
-QString textOf(const LogEvent &event)
-{
-    const QString message = quoted(event.message);
-    const QString cause = causeOf(event);
-    if (cause.isEmpty())
-        return message;
-    return message.size() <= kMaxBeforeLength
-               ? message + u" Caused by: "_s + cause
-               : cause + u": "_s + message.first(kMaxBeforeLength) + u"..."_s;
-}
-
-void addTo(LoggedError &error, const LogEvent &event)
-{
-    if (error.count++ == 0)
-        error.place = event.place;
-    error.last = event;
-}
-
 void collectError(LogFacts &facts, const LogEvent &event)
 {
     const KnownError *known =
         knownErrorOf(event, facts.started.isKnown() && event.time >= facts.started.time);
-    if (known == nullptr) {
-        if (event.level >= LogLevel::Error)
-            addTo(facts.others, event);
-        return;
-    }
-    auto found = std::ranges::find(facts.errors, known, &LoggedError::known);
-    if (found == facts.errors.end()) {
-        facts.errors.append({known, 0, {}, {}});
-        found = std::prev(facts.errors.end());
-    }
-    addTo(*found, event);
+    if (known != nullptr)
+        addLoggedError(facts.errors, known, event);
+    else if (event.level >= LogLevel::Error)
+        addLoggedError(facts.unknownErrors, nullptr, event);
 }
 
 } // namespace
 
-QString LoggedError::text() const
-{
-    return textOf(last);
-}
-
 bool storesEvents(const LogFacts &facts)
 {
-    return facts.eventSink.value != "node will not"_L1;
+    return facts.eventSink.value != "node will not"_L1 &&
+           (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
 }
 
 bool mayTell(const LogHead &head)
@@ -323,8 +331,30 @@ bool mayTell(const LogHead &head)
            });
 }
 
+QStringList factSearchTexts()
+{
+    constexpr qsizetype kMinDistinctiveLength = 12;
+    QStringList texts;
+    for (const FactRow &row : kFactRows) {
+        if (const QByteArray text = fixedTextOf(row); text.size() >= kMinDistinctiveLength)
+            texts.append(QString::fromLatin1(text));
+        else
+            texts += QString::fromLatin1(row.loggers).split(u' ');
+    }
+    for (const KnownError &error : knownErrors()) {
+        if (error.kind == ErrorKind::Permanent)
+            texts += error.signs;
+    }
+    texts.removeDuplicates();
+    return texts;
+}
+
 void collectFact(LogFacts &facts, const LogEvent &event)
 {
+    if (event.time.isEmpty()) { // Java has refused to start a new run.
+        facts = {};
+        facts.stopped = factOf(event, {});
+    }
     if (!facts.any.isKnown())
         facts.any = factOf(event, {});
     facts.last = factOf(event, {});

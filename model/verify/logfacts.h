@@ -1,7 +1,6 @@
 #pragma once
 
-#include "verify/knownerrors.h"
-#include "verify/logreader.h"
+#include "verify/loggederror.h"
 
 #include <QList>
 #include <QMap>
@@ -10,10 +9,10 @@
 
 namespace das {
 
-/// Something that a line of a log says.
+/// A statement of one line of a log.
 struct LogFact {
-    QString value; ///< the part of the line that differs; may be empty
-    QString time;
+    QString value; ///< The variable part of the line, such as an address. May be empty.
+    QString time;  ///< The time of the line, in the form of LogEvent::time.
     FileLocation place;
 
     bool isKnown() const { return place.line > 0; }
@@ -21,83 +20,89 @@ struct LogFact {
     bool operator==(const LogFact &) const = default;
 };
 
-/// The last that a log says about another node.
+/// The last "Member joined" or "Member left" line about another node.
 struct LogMember {
-    QString address; ///< "10.0.0.5:4000"
-    QString name;    ///< "host:4000" where the other node gave a host name; else empty
-    QString id;      ///< Hazelcast's, of that run of the other node
-    bool isIn = false;
-    LogFact fact; ///< the line
+    QString address;   ///< The cluster address, such as "10.0.0.5:4000".
+    QString name;      ///< "host:4000" if the other node announced a host name, otherwise empty.
+    QString id;        ///< Hazelcast's ID for that run of the other node.
+    bool isIn = false; ///< True if it has joined, and false if it has left.
+    LogFact fact;
 
     bool operator==(const LogMember &) const = default;
 };
 
-/// A known error that stands in a log; several times, maybe.
-struct LoggedError {
-    const KnownError *known = nullptr;
-    int count = 0;
-    FileLocation place; ///< of the first one
-    LogEvent last;      ///< as it stands there
+/// An indexer that holds a copy of a shard (facts: clustering, analytics groups).
+struct ShardOwner {
+    QString indexId;
+    QString address; ///< The cluster address. Empty if no member of the group has that ID.
 
-    /// The last one, without what looks like a password.
-    QString text() const;
-
-    bool operator==(const LoggedError &) const = default;
+    bool operator==(const ShardOwner &) const = default;
 };
 
-/// What a server's log tells about its last run.
+/// The facts that a log states about the last run of its server.
 struct LogFacts {
-    LogFact any;     ///< the first line that is one of a server at all
-    LogFact last;    ///< the newest such line
-    LogFact run;     ///< `Starting WSO2 Carbon...`; not known: the log begins later
-    LogFact started; ///< seconds
+    LogFact any;     ///< The first line that a server has written.
+    LogFact last;    ///< The newest line.
+    LogFact run;     ///< "Starting WSO2 Carbon...". Unknown if the log begins later.
+    LogFact started; ///< The end of the start. The value is its duration in seconds.
     LogFact stopped;
-    LogFact waitsFor; ///< the last thing that it said to wait for
+    LogFact waitsFor; ///< The OSGi services for which the start last waited.
+    /// Set while the start waits for the leader of a group (facts: clustering, lost leader flag).
+    LogFact leaderWait;
+    QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
     LogFact clusteringOff;
-    LogFact configuration; ///< where Hazelcast's configuration came from
-    LogFact scheme;        ///< "wka"
+    LogFact configuration; ///< The source of Hazelcast's configuration.
+    LogFact scheme;        ///< The membership scheme, such as "wka".
     LogFact domain;
-    LogFact localMember; ///< "host:port", the port really bound
+    LogFact localMember; ///< The "host:port" that Hazelcast has really bound.
     LogFact localId;
     LogFact coordinator;
-    LogFact groupLeader;              ///< of the data service group, "10.0.0.5:4000"
-    QMap<QString, LogMember> members; ///< by address
+    LogFact groupLeader;              ///< The address of the data service group's leader.
+    QMap<QString, LogMember> members; ///< The other nodes by address.
 
     LogFact sparkLocal;
-    LogFact sparkMaster; ///< spark://host:port
-    LogFact sparkEnough; ///< as many masters as carbon.spark.master.count
+    LogFact sparkMaster; ///< The value is "spark://host:port".
     LogFact sparkWorker;
-    LogFact sparkClient;
-    LogFact sparkLeader;
+    LogFact sparkClient; ///< Only the analyzer that leads Spark starts the client.
 
-    LogFact haSingle;               ///< single mode in a cluster
-    LogFact haRole;                 ///< "Active", "Passive" or "Backup"
-    LogFact eventSink;              ///< "has become": it stores the events; else it drops them
-    QMap<QString, LogFact> haPeers; ///< by "host:port"; value "initiated" or "disconnected"
+    LogFact haSingle;  ///< The event processor runs in single mode although clustering is on.
+    LogFact haRole;    ///< The value is "Active", "Passive" or "Backup".
+    LogFact eventSink; ///< The receiver's last statement on storing events. See storesEvents().
+    /// The event sync connections by "host:port". The value is "initiated" or "disconnected".
+    QMap<QString, LogFact> haPeers;
 
     LogFact storesUp;
-    LogFact indexing;                    ///< "Yes" or "No"
-    LogFact registryUp;                  ///< milliseconds
-    LogFact mount;                       ///< the last mounted registry
-    LogFact commit;                      ///< the last time that it told the others to update
-    QStringList told;                    ///< ids of the last such messages that it sent
-    QStringList heard;                   ///< ids of the last that it received
-    QMap<QString, LogFact> waitingTasks; ///< by type; value: how many servers it waits for
+    LogFact indexing;                ///< The value is "No" if this node does not index.
+    LogFact indexId;                 ///< The index node ID of this node.
+    LogFact shardMapping;            ///< The line from which `shards` was read.
+    QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
+    LogFact registryUp;
+    LogFact mount;     ///< The last mounted registry.
+    LogFact commit;    ///< The last request to the other nodes to update their artifacts.
+    QStringList told;  ///< The IDs of the last update requests that the node has sent.
+    QStringList heard; ///< The IDs of the last update requests that it has received.
+    /// The task types for which the start waits. The value is the number of required servers.
+    QMap<QString, LogFact> waitingTasks;
 
-    QList<LoggedError> errors; ///< in the order of their first line
-    LoggedError others;        ///< errors that no row of the table knows
+    QList<LoggedError> errors;        ///< The known errors, in the order of their first lines.
+    QList<LoggedError> unknownErrors; ///< All other errors, with one entry for each message.
 
     bool operator==(const LogFacts &) const = default;
 };
 
-/// Whether the node keeps what it receives: the passive one of two says that it does not.
+/// Returns false if the receiver has logged that it is on standby, or that it drops its events.
 bool storesEvents(const LogFacts &facts);
 
-/// Whether collectFact() can find anything in an event but its time.
+/// Returns true if collectFact() may find more in an event than its time.
 bool mayTell(const LogHead &head);
 
-/// Takes in one event; a new run forgets the one before (facts: logs, file).
+/// Returns texts of which each line that states a fact contains one. A host searches the older part
+/// of a large log for them.
+QStringList factSearchTexts();
+
+/// Adds the facts of `event`. The start of a new run discards all earlier facts (facts: logs,
+/// file).
 void collectFact(LogFacts &facts, const LogEvent &event);
 
 } // namespace das

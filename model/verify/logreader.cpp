@@ -1,5 +1,6 @@
 #include "verify/logreader.h"
 
+#include <QDateTime>
 #include <QRegularExpression>
 
 namespace das {
@@ -9,21 +10,21 @@ namespace {
 // Lines are std::string_view: unlike those of QByteArrayView, its comparisons are inlined.
 constexpr size_t kNowhere = std::string_view::npos;
 
-constexpr size_t kMaxLineLength = 16 * 1024;    ///< bytes that are kept of a line
-constexpr qsizetype kMaxMoreLength = 16 * 1024; ///< characters that are kept below a first line
-constexpr size_t kMaxHeadLength = 1024;         ///< bytes within which the message begins
+constexpr size_t kMaxLineLength = 16 * 1024;    ///< The bytes that are kept of a line.
+constexpr qsizetype kMaxMoreLength = 16 * 1024; ///< The characters kept of a stack trace.
+constexpr size_t kMaxHeadLength = 1024;         ///< The message begins within these bytes.
 
 struct LevelName {
     std::string_view name;
     LogLevel level;
 };
 
-// The most frequent ones first.
+// The most frequent levels come first.
 constexpr LevelName kLevels[] = {{"INFO ", LogLevel::Info},   {"WARN ", LogLevel::Warn},
                                  {"ERROR ", LogLevel::Error}, {"DEBUG ", LogLevel::Debug},
                                  {"TRACE ", LogLevel::Trace}, {"FATAL ", LogLevel::Fatal}};
 
-/// Whether the text begins as `shape` does, where a 0 stands for any digit.
+/// Returns true if `text` begins with `shape`, in which a 0 matches any digit.
 bool beginsLike(std::string_view text, std::string_view shape)
 {
     const auto fits = [](char wanted, char c) {
@@ -33,11 +34,21 @@ bool beginsLike(std::string_view text, std::string_view shape)
            std::equal(shape.begin(), shape.end(), text.begin(), fits);
 }
 
-/// A line that begins an event: in the file (facts: logs, lines), or on the console, where the
-/// tenant is missing and the name of the server may follow the time (CARBON_CONSOLE in
-/// log4j.properties).
+/// Returns true for a line that Java prints to the console when it cannot start (facts: logs,
+/// java).
+bool isJavaFailure(std::string_view line)
+{
+    return line.starts_with("-Djava.endorsed.dirs=") ||
+           line.starts_with("Error occurred during initialization of VM") ||
+           line.starts_with("Unrecognized VM option");
+}
+
+/// Parses a line that begins an event (facts: logs, lines). On the console the tenant is missing,
+/// and the name of the server may follow the time (CARBON_CONSOLE in log4j.properties).
 std::optional<LogHead> headOf(std::string_view line)
 {
+    if (isJavaFailure(line))
+        return LogHead{LogLevel::Fatal, {}, "java", line};
     constexpr std::string_view time("[0000-00-00 00:00:00,000] ");
     const std::string_view head = line.substr(0, kMaxHeadLength);
     size_t at = 0;
@@ -61,7 +72,8 @@ std::optional<LogHead> headOf(std::string_view line)
     return std::nullopt;
 }
 
-/// The class of the event, where it stands once more behind the message.
+/// Removes the class name that the log file repeats after the message. Returns true if it was
+/// there.
 bool takeEnd(std::string_view &message, std::string_view logger)
 {
     const std::string end = " {" + std::string(logger) + '}';
@@ -82,8 +94,7 @@ LogEvent eventOf(LogHead head, const FileLocation &place, const QString &more)
             more};
 }
 
-/// "	at org.example.Type.method(Type.java:1)" and "	... 12 more": long, and they say nothing
-/// here.
+/// Returns true for a frame of a stack trace: "at org.example.Type.method(...)" or "... 12 more".
 bool isFrame(std::string_view line)
 {
     const auto indent =
@@ -98,8 +109,8 @@ bool isInName(char c)
            c == '.' || c == '-';
 }
 
-/// Takes away the name of the container that wrote the line: "das1-1  | " of Compose,
-/// "[pod/das-0/das] " of `kubectl --prefix`.
+/// Removes and returns the name of the container that wrote the line. Docker Compose prints it as
+/// "das1-1  | ", and `kubectl --prefix` as "[pod/das-0/das] ".
 std::string_view takeContainer(std::string_view &line)
 {
     constexpr std::string_view pod("[pod/");
@@ -115,7 +126,7 @@ std::string_view takeContainer(std::string_view &line)
     return name;
 }
 
-/// Takes away the time that `--timestamps` adds: "2026-03-02T10:00:00.123456789Z ".
+/// Removes the time that `--timestamps` adds, such as "2026-03-02T10:00:00.123456789Z ".
 void takeTimestamp(std::string_view &line)
 {
     const size_t end = beginsLike(line, "0000-00-00T00:00:00") ? line.find(' ') : kNowhere;
@@ -129,18 +140,18 @@ void takeTimestamp(std::string_view &line)
 std::string withoutColours(std::string_view line)
 {
     static const QRegularExpression colour(u"\\x1b\\[[\\d;]*m"_s);
-    // a character for each byte
+    // Latin-1 maps each byte to one character and back.
     return QString::fromLatin1(line).remove(colour).toLatin1().toStdString();
 }
 
-/// A line of the server without what others put around it.
+/// A line of the server without the decorations that terminals and container tools add.
 struct BareLine {
     std::string_view text;
-    std::string_view container; ///< that wrote it, where the line names it
+    std::string_view container; ///< The container's name, if the line had one.
 };
 
-/// Takes away the line's return, colours, the container's name and its time. `plain` holds what is
-/// left where it stands so nowhere else.
+/// Removes the carriage return, the colours, and the container's name and timestamp. The result may
+/// refer to `plain`, which serves as a buffer.
 BareLine bareLine(std::string_view line, std::string &plain)
 {
     if (line.ends_with('\r'))
@@ -156,12 +167,31 @@ BareLine bareLine(std::string_view line, std::string &plain)
 
 } // namespace
 
+qint64 secondsOfLogTime(QStringView time)
+{
+    constexpr qint64 kSecondsPerDay = qint64(24) * 60 * 60;
+    if (time.size() < kLogTimeLength)
+        return 0;
+    const auto number = [time](qsizetype start, qsizetype length) {
+        return time.sliced(start, length).toInt();
+    };
+    const QDate day(number(0, 4), number(5, 2), number(8, 2));
+    const QTime clock(number(11, 2), number(14, 2), number(17, 2));
+    return QDate(1970, 1, 1).daysTo(day) * kSecondsPerDay + QTime(0, 0).secsTo(clock);
+}
+
 void LogReader::beginFile(const QString &file, const LogEventTaker &take)
 {
     for (const LogEvent &event : pending())
         take(event);
     *this = LogReader(m_mayTell);
     m_file = file;
+}
+
+void LogReader::skipToLine(qint64 line, const LogEventTaker &take)
+{
+    beginFile(QString(m_file), take);
+    m_lines = line - 1;
 }
 
 void LogReader::feed(QByteArrayView bytes, const LogEventTaker &take)

@@ -15,54 +15,65 @@ namespace das {
 
 enum class LogLevel : quint8 { Trace, Debug, Info, Warn, Error, Fatal };
 
-/// One event of a server's log: a first line and the lines that belong to it.
+/// The length of a log time without its milliseconds: "2016-09-21 11:15:25".
+inline constexpr qsizetype kLogTimeLength = 19;
+
+/// One event of a server's log: its first line, and the following lines such as a stack trace.
 struct LogEvent {
-    FileLocation place; ///< of the first line
+    FileLocation place; ///< The location of the first line.
     LogLevel level = LogLevel::Info;
-    QString time;   ///< as it stands there, in the node's local time: "2016-09-21 11:15:25,984"
-    QString logger; ///< class that wrote it
+    /// The server's local time, such as "2016-09-21 11:15:25,984". It is empty for the message with
+    /// which Java refuses to start.
+    QString time;
+    QString logger; ///< The Java class that logged the event.
     QString message;
-    QString more; ///< the lines below it; of the frames of a stack trace only the topmost
+    QString more; ///< The following lines. Of each stack trace, only the first frame is kept.
 
     bool operator==(const LogEvent &) const = default;
 };
 
-/// The first line of an event, as it stands in the log.
+/// Converts LogEvent::time to seconds since 1970, as if it were UTC. A log does not state its time
+/// zone, so use only differences. Returns 0 for an empty time.
+qint64 secondsOfLogTime(QStringView time);
+
+/// The undecoded parts of the first line of an event.
 struct LogHead {
     LogLevel level = LogLevel::Info;
     std::string_view time;
     std::string_view logger;
-    std::string_view message; ///< with the class that may stand behind it
+    std::string_view message; ///< May end with the repeated class name.
 };
 
-/// Whether an event may matter.
+/// Returns false for an event that need not be decoded.
 using LogFilter = bool (*)(const LogHead &head);
 
 using LogEventTaker = std::function<void(const LogEvent &)>;
 
-/// Reads wso2carbon.log, or what the server wrote to its console, as `docker logs`, `docker compose
-/// logs` and `kubectl logs` give it. It is read piece by piece, so that a growing file can be
-/// followed. Memory is bounded whatever the bytes are: of a long line and of a long event only the
-/// beginning is kept.
+/// Splits wso2carbon.log into events. It also reads a server's console output as `docker logs`,
+/// `docker compose logs` and `kubectl logs` print it. The input can arrive in pieces of any size.
+/// Memory use is bounded, because only the beginning of a long line or event is kept.
 class LogReader {
 public:
-    /// Most of a log matters to nobody: `mayTell` says what is to be decoded and handed over, apart
-    /// from the first and the last event, which always are.
+    /// Events that `mayTell` rejects are skipped, except the first and the last one.
     explicit LogReader(LogFilter mayTell = nullptr) : m_mayTell(mayTell) {}
 
-    /// From now on lines are those of this file, counted from 1. An event does not reach from one
-    /// file into the next: the product rotates between events (facts: logs, file).
+    /// Passes the pending events to `take`, and starts at line 1 of `file`. The product rotates its
+    /// log between events, so no event spans two files (facts: logs, file).
     void beginFile(const QString &file, const LogEventTaker &take);
+    /// Passes the pending events to `take`, and continues at the 1-based `line` of the same file.
+    void skipToLine(qint64 line, const LogEventTaker &take);
 
-    /// Hands over each event that these bytes end. The last one waits for what may belong to it.
+    /// Passes each event that `bytes` complete to `take`. The last event stays pending, because
+    /// more of its lines may follow.
     void feed(QByteArrayView bytes, const LogEventTaker &take);
 
-    /// The events that wait. A last line without a line break is being written: it counts only if
-    /// it is complete, which shows in the class name at its end; the console's lines have none
-    /// there.
+    /// Returns the pending events. A last line without a line break is still being written, so it
+    /// counts only if it ends with the class name. Console lines have no such ending.
     QList<LogEvent> pending() const;
 
-    /// Where a file's lines name the containers that wrote them: one other than the first.
+    /// Returns the number of complete lines that precede the next input in the current file.
+    qint64 lineCount() const { return m_lines; }
+    /// Returns the name of a second container whose lines the file contains, or an empty string.
     const QString &otherContainer() const { return m_otherContainer; }
 
 private:
@@ -73,16 +84,16 @@ private:
     LogFilter m_mayTell;
     QString m_file;
     qint64 m_lines = 0;
-    std::string m_rest; ///< the beginning of a line whose end has not come yet
+    std::string m_rest; ///< The beginning of an incomplete line.
 
-    // The event that waits for what may belong to it.
-    qint64 m_firstLine = 0; ///< 0: there is none
+    // These members describe the pending event.
+    qint64 m_firstLine = 0; ///< 0 if no event is pending.
     std::string m_first;
     QString m_more;
     bool m_isWanted = false;
-    bool m_isInTrace = false; ///< its last line was a frame
+    bool m_isInTrace = false; ///< True if the event's last line was a stack frame.
 
-    QString m_container; ///< that wrote the first event
+    QString m_container; ///< The container that wrote the first event.
     QString m_otherContainer;
 };
 

@@ -16,54 +16,15 @@ QString hostPartOf(const QString &address)
     return address.left(address.lastIndexOf(u':'));
 }
 
-void logMissing(const VerdictInput &c)
+/// Returns true if the plan leaves the membership scheme and the addresses to the nodes, as on AWS.
+bool keepsMembership(const VerdictInput &c)
 {
-    if (!c.nodes[c.index])
-        c.add({}, Text::tr("Log missing: %1").arg(c.nodes[c.index].error().text()),
-              Text::tr("Start the node, or choose its log with --logs %1=FILE").arg(c.node().id));
-}
-
-void logEmpty(const VerdictInput &c)
-{
-    if (c.nodes[c.index] && !c.hasFacts())
-        c.add({}, Text::tr("The log contains no server messages"),
-              Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
-                  .arg(c.node().id));
-}
-
-void logCut(const VerdictInput &c)
-{
-    if (c.hasFacts() && !c.facts().run.isKnown())
-        c.add(c.facts().any.place, Text::tr("The log does not contain the start of the server"),
-              Text::tr("Copy the older wso2carbon.log.YYYY-MM-DD to the same folder"));
-}
-
-void notStarted(const VerdictInput &c)
-{
-    if (!c.facts().run.isKnown() || c.facts().started.isKnown() || c.facts().stopped.isKnown())
-        return;
-    if (!c.facts().waitingTasks.isEmpty()) {
-        const Issue held = waitsForTaskServers(c.facts());
-        return c.add(held.place, held.message, held.fix.label);
-    }
-    if (c.facts().waitsFor.isKnown())
-        return c.add(c.facts().waitsFor.place,
-                     Text::tr("The server waits for %1").arg(c.facts().waitsFor.value),
-                     Text::tr("Find the first error above this line"));
-    c.add(c.facts().run.place, Text::tr("The server is still starting"),
-          Text::tr("Wait for \"WSO2 Carbon started in\", then verify again"));
-}
-
-void stopped(const VerdictInput &c)
-{
-    if (c.facts().stopped.isKnown())
-        c.add(c.facts().stopped.place, Text::tr("The server is stopped"),
-              Text::tr("Start it again"));
+    return c.plan.cluster.membership == Membership::KeepExisting;
 }
 
 void clusteringOff(const VerdictInput &c)
 {
-    if (c.facts().clusteringOff.isKnown())
+    if (c.facts().clusteringOff.isKnown() && !isStandalone(c.plan))
         c.add(c.facts().clusteringOff.place, Text::tr("Clustering is off"), diffHint());
 }
 
@@ -78,7 +39,7 @@ void otherConfiguration(const VerdictInput &c)
 
 void otherScheme(const VerdictInput &c)
 {
-    if (c.facts().scheme.isKnown() && c.facts().scheme.value != "wka"_L1)
+    if (c.facts().scheme.isKnown() && !keepsMembership(c) && c.facts().scheme.value != "wka"_L1)
         c.add(c.facts().scheme.place,
               Text::tr("The membership scheme is %1 instead of wka").arg(c.facts().scheme.value),
               diffHint());
@@ -93,7 +54,7 @@ void otherDomain(const VerdictInput &c)
               diffHint());
 }
 
-/// A localMemberHost of 127.0.0.1, which the server warns of itself, is advertised with port 0.
+/// Returns true if localMemberHost is 127.0.0.1. The server then warns, and announces port 0.
 bool isAtLoopback(const VerdictInput &c)
 {
     return std::ranges::any_of(c.facts().errors, [](const LoggedError &error) {
@@ -116,62 +77,73 @@ void otherHost(const VerdictInput &c)
 {
     const QString host = hostPartOf(c.facts().localMember.value);
     if (c.facts().localMember.isKnown() && host != c.node().ip && host != c.node().hostName &&
-        !isAtLoopback(c))
+        !isAtLoopback(c) && !keepsMembership(c))
         c.add(c.facts().localMember.place,
               Text::tr("Hazelcast announces this node at %1 instead of %2").arg(host, c.node().ip),
               diffHint());
 }
 
+/// Reports a node that the others have lost although it was not seen to stop.
+void memberLost(const VerdictInput &c)
+{
+    constexpr qint64 kClockToleranceSeconds = 30;
+    const std::optional<ProcessObservation> process = c.process();
+    if (!c.isDown() || c.facts().stopped.isKnown() || (process && !process->isRunning))
+        return;
+    const qsizetype witness = c.firstNode([&c](const VerdictInput &other) {
+        return c.links.leaving(other.index, c.index) != nullptr;
+    });
+    const LogFact &loss = c.links.leaving(witness, c.index)->fact;
+    const QString time = loss.time.left(kLogTimeLength);
+    if (process || secondsOfLogTime(c.facts().last.time) >
+                       secondsOfLogTime(loss.time) + kClockToleranceSeconds)
+        c.add(
+            loss.place,
+            Text::tr("The other nodes lost this server at %1, although it kept running").arg(time),
+            Text::tr("Open the cluster port in both directions, then restart this node"));
+    else
+        c.add(loss.place, Text::tr("The server is down: the other nodes lost it at %1").arg(time),
+              Text::tr("Check its host, then start the server"));
+}
+
+/// Reports the nodes on the other side of a network partition.
 void membersLeft(const VerdictInput &c)
 {
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        const QString &name = c.plan.nodes[other].id;
-        const QString fix =
-            Text::tr("Open the cluster port in both directions, then restart one of them");
-        if (const LogMember *left = c.links.leaving(c.index, other))
-            c.add(left->fact.place,
-                  Text::tr("%1 left the cluster at %2").arg(name, left->fact.time), fix);
-        else if (const LogMember *lost = c.links.leaving(other, c.index))
-            c.add(lost->fact.place,
-                  Text::tr("%1 lost the connection at %2").arg(name, lost->fact.time), fix);
-    }
+    const auto hasLeft = [&c](const VerdictInput &other) {
+        return !other.isDown() && c.links.leaving(c.index, other.index) != nullptr;
+    };
+    const qsizetype first = c.firstNode(hasLeft);
+    if (first < 0)
+        return;
+    const LogFact &loss = c.links.leaving(c.index, first)->fact;
+    c.add(loss.place,
+          Text::tr("It lost the connection to %1 at %2")
+              .arg(c.others(hasLeft).join(u", "_s), loss.time.left(kLogTimeLength)),
+          Text::tr("Open the cluster port in both directions, then restart one of them"));
 }
 
-/// Whether the log is there and tells of all members: none is told of before the start is over.
-bool tellsOfMembers(const VerdictInput &c)
+/// Returns true if the node may know of members that its log does not show. Only the product's own
+/// membership schemes are known to log them.
+bool mayHideMembers(const VerdictInput &c)
 {
-    return c.hasFacts() &&
-           (!c.facts().run.isKnown() || c.facts().started.isKnown() || c.facts().stopped.isKnown());
-}
-
-/// The nodes that no log shows to be with this one, or to have left it. `tells`: those of them
-/// where both logs would show it.
-QStringList notJoined(const VerdictInput &c, bool tells)
-{
-    return c.others([&](const VerdictInput &other) {
-        return !c.links.areJoined(c.index, other.index) &&
-               c.links.leaving(c.index, other.index) == nullptr &&
-               c.links.leaving(other.index, c.index) == nullptr &&
-               (tellsOfMembers(c) && tellsOfMembers(other)) == tells;
-    });
+    static const QStringList loggingSchemes{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};
+    return !c.isDown() && !c.isStarting() &&
+           (!c.facts().run.isKnown() || !loggingSchemes.contains(c.facts().scheme.value));
 }
 
 void membersMissing(const VerdictInput &c)
 {
-    if (const QStringList nodes = notJoined(c, true); !nodes.isEmpty())
+    if (!c.isComplete())
+        return;
+    const QStringList nodes = c.others([&c](const VerdictInput &other) {
+        return other.isComplete() && !other.isDown() && !c.links.areJoined(c.index, other.index) &&
+               c.links.leaving(c.index, other.index) == nullptr;
+    });
+    if (!nodes.isEmpty() && !c.anyNode(mayHideMembers))
         c.add(c.facts().localMember.place,
               Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
               Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
                        "port in both directions"));
-}
-
-void membersUnproved(const VerdictInput &c)
-{
-    if (const QStringList nodes = notJoined(c, false); !nodes.isEmpty())
-        c.add(c.facts().localMember.place,
-              Text::tr("Not verified with %1: a log is missing, or a server is still starting")
-                  .arg(nodes.join(u", "_s)),
-              Text::tr("Add the missing logs"));
 }
 
 void strangers(const VerdictInput &c)
@@ -182,7 +154,8 @@ void strangers(const VerdictInput &c)
               Text::tr("Add it to the plan, correct its address, or give it another domain"));
 }
 
-/// Two clusters that met again: each saw the other join after it had elected itself.
+/// Returns true if two clusters have merged: each coordinator saw the other join after its
+/// election.
 bool areMerged(const VerdictInput &a, const VerdictInput &b)
 {
     const LogMember *ofB = a.links.joining(a.index, b.index);
@@ -207,7 +180,8 @@ void twoCoordinators(const VerdictInput &c)
                        "Then restart the smaller cluster"));
 }
 
-/// The leader that a node names, as one spelling for one node; empty if it names none.
+/// Returns the ID of the leader that the node has logged, its address if it is not in the plan, or
+/// an empty string.
 QString leaderOf(const VerdictInput &c)
 {
     if (!c.links.isLive(c.index))
@@ -224,7 +198,7 @@ void twoLeaders(const VerdictInput &c)
         return;
     const QStringList others = c.others([&](const VerdictInput &other) {
         const QString named = leaderOf(other);
-        // Within one cluster it is an earlier leader: not every node logs the next.
+        // Within one cluster, a different name is an earlier leader: not every node logs the next.
         return !named.isEmpty() && named != own && !c.links.areJoined(c.index, other.index);
     });
     if (!others.isEmpty())
@@ -236,11 +210,6 @@ void twoLeaders(const VerdictInput &c)
 }
 
 constexpr Check kMemberChecks[] = {
-    {"log.missing", Severity::Error, logMissing},
-    {"log.empty", Severity::Error, logEmpty},
-    {"log.cut", Severity::Warning, logCut},
-    {"start.unfinished", Severity::Error, notStarted},
-    {"start.stopped", Severity::Error, stopped},
     {"cluster.off", Severity::Error, clusteringOff},
     {"cluster.configuration", Severity::Error, otherConfiguration},
     {"cluster.not-wka", Severity::Error, otherScheme},
@@ -249,23 +218,13 @@ constexpr Check kMemberChecks[] = {
     {"cluster.host", Severity::Error, otherHost},
     {"cluster.two-coordinators", Severity::Error, twoCoordinators},
     {"cluster.two-leaders", Severity::Error, twoLeaders},
+    {"member.down", Severity::Error, memberLost, true},
     {"member.left", Severity::Error, membersLeft},
     {"member.missing", Severity::Error, membersMissing},
-    {"member.unproved", Severity::Error, membersUnproved},
     {"member.stranger", Severity::Warning, strangers},
 };
 
 } // namespace
-
-Issue waitsForTaskServers(const LogFacts &facts)
-{
-    const LogFact &waiting = facts.waitingTasks.first();
-    return {.id = {},
-            .message = Text::tr("The server waits for %1 servers of task type %2")
-                           .arg(waiting.value, facts.waitingTasks.firstKey()),
-            .fix = {Text::tr("Start the other nodes of this role. If they run, restart this one")},
-            .place = waiting.place};
-}
 
 std::span<const Check> memberChecks()
 {

@@ -14,6 +14,11 @@ void NodeLog::beginFile(const QString &file)
     m_reader.beginFile(file, [this](const LogEvent &event) { collectFact(m_facts, event); });
 }
 
+void NodeLog::skipToLine(qint64 line)
+{
+    m_reader.skipToLine(line, [this](const LogEvent &event) { collectFact(m_facts, event); });
+}
+
 void NodeLog::feed(QByteArrayView bytes)
 {
     m_reader.feed(bytes, [this](const LogEvent &event) { collectFact(m_facts, event); });
@@ -61,7 +66,8 @@ QStringList logFilesOf(const QString &current)
 
 QString homeLogOf(const ProductProfile &profile, const NodePlan &node)
 {
-    return node.home.isEmpty() ? QString() : node.home + u'/' + logFile(profile);
+    const QString &folder = node.folderOnThisComputer();
+    return folder.isEmpty() ? QString() : folder + u'/' + logFile(profile);
 }
 
 QString noLogText(const QString &file)

@@ -10,10 +10,13 @@
 
 namespace das {
 
-/// A node's log as it is read, or as it grows.
+/// Collects the facts of one node's log, which can be read from files or fed in pieces.
 class NodeLog {
 public:
     void beginFile(const QString &file);
+    /// Continues at the 1-based `line` of the current file. The lines before it are left out.
+    void skipToLine(qint64 line);
+    qint64 lineCount() const { return m_reader.lineCount(); }
     void feed(QByteArrayView bytes);
     /// Goes on with this file, to its present end.
     Result<> readFile(const QString &path, const ReadProgress &readProgress);

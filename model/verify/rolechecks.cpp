@@ -21,7 +21,7 @@ bool isAnalyzer(const VerdictInput &c)
 
 void sparkLocal(const VerdictInput &c)
 {
-    if (isAnalyzer(c) && c.facts().sparkLocal.isKnown())
+    if (isAnalyzer(c) && c.facts().sparkLocal.isKnown() && !c.others(isAnalyzer).isEmpty())
         c.add(c.facts().sparkLocal.place, Text::tr("Spark runs only on this node"), diffHint());
 }
 
@@ -35,7 +35,8 @@ void sparkMissing(const VerdictInput &c)
           Text::tr("Compare its start command with the runbook, and find errors above this line"));
 }
 
-/// The client runs on the leader, so that all analyzers' logs are needed; said at the first.
+/// Only the leader runs Spark's client, so this needs the logs of all analyzers that are not down.
+/// The first of them has the issue.
 void sparkUnusable(const VerdictInput &c)
 {
     if (!isAnalyzer(c))
@@ -43,9 +44,10 @@ void sparkUnusable(const VerdictInput &c)
     int masters = 0;
     for (qsizetype other = 0; other < c.nodes.size(); ++other) {
         const VerdictInput analyzer = c.at(other);
-        if (!isAnalyzer(analyzer))
+        if (!isAnalyzer(analyzer) || analyzer.isDown())
             continue;
-        if (other < c.index || !analyzer.isComplete() || analyzer.facts().sparkClient.isKnown())
+        if (other < c.index || !analyzer.isComplete() || analyzer.facts().sparkClient.isKnown() ||
+            analyzer.facts().sparkLocal.isKnown())
             return;
         masters += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
     }
@@ -56,8 +58,8 @@ void sparkUnusable(const VerdictInput &c)
           Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
 }
 
-/// Masters are told apart by their addresses: two Docker hosts with one address of docker0 count as
-/// one, and the workers never start.
+/// Spark identifies masters by their addresses. Two Docker hosts with the same address on docker0
+/// count as one master, and then the workers never start.
 void sparkAddress(const VerdictInput &c)
 {
     const QString address = QUrl(c.facts().sparkMaster.value).host();
@@ -75,16 +77,6 @@ void sparkElsewhere(const VerdictInput &c)
     if (!isAnalyzer(c) && c.facts().sparkMaster.isKnown())
         c.add(c.facts().sparkMaster.place,
               Text::tr("A Spark master runs, but the node is not an analyzer"),
-              Text::tr("Restart it with the start command from the runbook"));
-}
-
-void indexingDiffers(const VerdictInput &c)
-{
-    const bool isOn = c.facts().indexing.value != "No"_L1;
-    if (c.facts().indexing.isKnown() && isOn != c.node().roles.testFlag(Role::Indexer))
-        c.add(c.facts().indexing.place,
-              isOn ? Text::tr("It indexes, but is not an indexer")
-                   : Text::tr("The indexer does not index"),
               Text::tr("Restart it with the start command from the runbook"));
 }
 
@@ -120,23 +112,27 @@ void haTwoActive(const VerdictInput &c)
               Text::tr("Compare domain and members, then restart one of them"));
 }
 
-/// Said at the first of the two.
+/// The first receiver that is not down has this issue.
 void haNoneStores(const VerdictInput &c)
 {
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        const VerdictInput worker = c.at(other);
-        if (isHaWorker(worker) && (other < c.index || storesEvents(worker.facts())))
-            return;
-    }
-    if (isHaWorker(c))
-        c.add(c.facts().eventSink.place,
-              Text::tr("Events are not stored: each receiver relies on the other"),
-              Text::tr("Compare domain and members, then restart one of them"));
+    const auto isReceiverUp = [](const VerdictInput &node) {
+        return isHaWorker(node) && !node.isDown();
+    };
+    const auto mayStore = [&](const VerdictInput &node) {
+        return isReceiverUp(node) && storesEvents(node.facts());
+    };
+    if (isHaWorker(c) && c.firstNode(isReceiverUp) == c.index && !c.anyNode(mayStore))
+        c.add(c.facts().haRole.place,
+              Text::tr("Events are not stored, because no running receiver is the active one"),
+              Text::tr("Compare domain and members, then restart this receiver"));
 }
 
 void haDisconnected(const VerdictInput &c)
 {
-    if (!isHaWorker(c))
+    const auto isAway = [](const VerdictInput &node) {
+        return isHaWorker(node) && (node.isDown() || node.isStarting());
+    };
+    if (!isHaWorker(c) || c.anyNode(isAway)) // That receiver has the issue.
         return;
     for (const auto &[peer, fact] : c.facts().haPeers.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)
@@ -159,7 +155,8 @@ void storesNotUp(const VerdictInput &c)
 
 void registryNotMounted(const VerdictInput &c)
 {
-    if (c.isComplete() && c.facts().registryUp.isKnown() && !c.facts().mount.isKnown())
+    if (c.isComplete() && c.facts().registryUp.isKnown() && !c.facts().mount.isKnown() &&
+        !isStandalone(c.plan))
         c.add(c.facts().registryUp.place, Text::tr("The shared registry is not mounted"),
               diffHint());
 }
@@ -181,20 +178,12 @@ void otherCommitter(const VerdictInput &c)
               Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
 }
 
-void nothingCommitted(const VerdictInput &c)
-{
-    if (isCommitter(c) && c.isComplete() && !c.facts().commit.isKnown())
-        c.add(c.facts().started.place, Text::tr("No artifacts committed to Subversion yet"),
-              Text::tr("Normal until you deploy an artifact on this node"));
-}
-
 constexpr Check kRoleChecks[] = {
     {"spark.alone", Severity::Error, sparkLocal},
     {"spark.missing", Severity::Error, sparkMissing},
     {"spark.unusable", Severity::Error, sparkUnusable},
     {"spark.address", Severity::Error, sparkAddress},
     {"spark.elsewhere", Severity::Warning, sparkElsewhere},
-    {"index.role", Severity::Error, indexingDiffers},
     {"ha.single", Severity::Error, haSingle},
     {"ha.missing", Severity::Error, haMissing},
     {"ha.two-active", Severity::Error, haTwoActive},
@@ -203,7 +192,6 @@ constexpr Check kRoleChecks[] = {
     {"store.not-shown", Severity::Warning, storesNotUp},
     {"registry.not-mounted", Severity::Warning, registryNotMounted},
     {"sync.other-committer", Severity::Error, otherCommitter},
-    {"sync.nothing", Severity::Hint, nothingCommitted},
 };
 
 } // namespace

@@ -1,11 +1,6 @@
 #pragma once
 
-#include "plan/clusterplan.h"
-#include "profile/productprofile.h"
-#include "verify/clusterlinks.h"
-
-#include <QList>
-#include <QString>
+#include "verify/clusterverdict.h"
 
 #include <functional>
 #include <span>
@@ -14,48 +9,67 @@ namespace das {
 
 struct VerdictInput;
 
-/// A thing to find out from the logs.
+/// A function that looks for one kind of issue in the logs.
 struct Check {
     const char *id;
     Severity severity;
     void (*judge)(const VerdictInput &c);
+    bool includesDownNodes = false; ///< Most checks apply only to a server that may be running.
 };
 
-/// One node among all, what is known about them, and where a check puts what it finds.
+/// The evidence about all nodes, seen from the node at `index`.
 struct VerdictInput {
     const ProductProfile &profile;
     const ClusterPlan &plan;
     const QList<Result<LogFacts>> &nodes;
+    const ProcessObservations &processes;
     const ClusterLinks &links;
-    QList<Issue> &issues;
+    qint64 newestLogTime; ///< The time of the newest line of any log; see secondsOfLogTime().
+    QList<Issue> &issues; ///< Receives the issues of the node.
     qsizetype index = 0;
-    const Check *check = nullptr; ///< that is speaking
+    const Check *check = nullptr; ///< The running check, whose ID and severity add() uses.
 
     const NodePlan &node() const { return plan.nodes[index]; }
-    /// Without a log, none of them is known.
+    std::optional<ProcessObservation> process() const { return processes.value(index); }
+    /// Returns the facts of the node's log. Without a log, none of them is known.
     const LogFacts &facts() const;
     bool hasFacts() const { return facts().any.isKnown(); }
-    /// Whether the log can show that something is absent: it holds the run from its beginning on,
-    /// and the start is over.
+    bool isDown() const { return links.isDown(index); }
+    bool isLive() const { return links.isLive(index); }
+    bool isStarting() const;
+    /// Returns true if the log has the whole start, so that a missing line is evidence too.
     bool isComplete() const { return facts().run.isKnown() && facts().started.isKnown(); }
+    /// Returns the seconds since the node has logged `fact`. For copied logs, the newest line of
+    /// any node counts as the present.
+    qint64 ageOf(const LogFact &fact) const;
+
     VerdictInput at(qsizetype other) const
     {
-        return {profile, plan, nodes, links, issues, other, check};
+        return {profile, plan, nodes, processes, links, newestLogTime, issues, other, check};
     }
-    /// The other nodes of which that holds, by their ids.
-    QStringList others(const std::function<bool(const VerdictInput &)> &isSo) const;
+    using Predicate = std::function<bool(const VerdictInput &)>;
+    /// Returns the IDs of the other nodes for which `predicate` is true.
+    QStringList others(const Predicate &predicate) const;
+    /// Returns the index of the first node for which `predicate` is true, or -1.
+    qsizetype firstNode(const Predicate &predicate) const;
+    bool anyNode(const Predicate &predicate) const { return firstNode(predicate) >= 0; }
     void add(const FileLocation &place, const QString &message, const QString &fix) const;
 };
 
-/// Log, start and clustering (facts: logs, start).
+/// Returns the checks of the log itself, and of the server's start and stop (facts: logs, start).
+std::span<const Check> startChecks();
+/// Returns the checks of clustering (facts: logs, members).
 std::span<const Check> memberChecks();
-/// Spark, indexing, event processing, stores and synchronizer (facts: logs, roles).
+/// Returns the checks of the indexers and their shards (facts: clustering, analytics groups).
+std::span<const Check> indexChecks();
+/// Returns the checks of Spark, event processing, stores and synchronizer (facts: logs, roles).
 std::span<const Check> roleChecks();
 
-/// Of a start whose `waitingTasks` is not empty (facts: clustering, task servers).
+/// Returns an issue without ID for a start whose `waitingTasks` are not empty (facts: clustering,
+/// task servers).
 Issue waitsForTaskServers(const LogFacts &facts);
 
-/// What to do where a file may differ from the plan.
+/// Returns the remedy for a file that may differ from the plan.
 QString diffHint();
 
 } // namespace das

@@ -5,17 +5,6 @@
 
 namespace das {
 
-QString lineOf(const NodeVerdict &verdict)
-{
-    QString line = (verdict.isFine() ? u"ok"_s : u"failed"_s) + u"  "_s + verdict.node + u"  "_s +
-                   Text::tr("%1 of %2 others")
-                       .arg(verdict.members.size())
-                       .arg(verdict.members.size() + verdict.missing.size());
-    if (!verdict.missing.isEmpty())
-        line += Text::tr(", missing: %1").arg(verdict.missing.join(u", "_s));
-    return oneLine(line + u"  "_s + verdict.state);
-}
-
 QString lineOf(const Issue &issue, const QString &node)
 {
     QString line = severityName(issue.severity) + u"  "_s + issue.id + u"  "_s + node + u"  "_s;
@@ -36,7 +25,6 @@ QString reportOf(const QList<NodeVerdict> &verdicts)
 {
     QString report;
     for (const NodeVerdict &verdict : verdicts) {
-        report += lineOf(verdict) + u'\n';
         for (const Issue &issue : verdict.issues)
             report += lineOf(issue, verdict.node) + u'\n';
     }

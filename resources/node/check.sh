@@ -27,8 +27,12 @@ check_java() {
     fi
 }
 
+print_free_megabytes() { # FOLDER
+    df -Pk "$1" | awk 'NR == 2 { print int($4 / 1024) }'
+}
+
 check_space() { # FOLDER
-    free=$(df -Pk "$1" | awk 'NR == 2 { print int($4 / 1024) }')
+    free=$(print_free_megabytes "$1")
     report free_megabytes "$free"
     if [ "$free" -lt "${needed_megabytes:-0}" ]; then
         failed "$1 has $free MB free, but $needed_megabytes MB are needed: make room there"

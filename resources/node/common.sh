@@ -5,7 +5,7 @@ newline='
 # The options, and the other variables that a function gets when it runs in a new process.
 shared_variables='porcelain only_checks skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
-replaced_run seen_backup deployment undo_target start_goal index_id previous_start awaited_members records
+replaced_run seen_backup deployment undo_target start_goal index_id previous_start awaited_members records log_cursor log_texts
 home backups server_home log_file owner account by_root is_missing file_table manages_hosts stopped_server'
 
 trap '' PIPE # The reader of the output can disappear at any time.

@@ -8,6 +8,8 @@
 start_signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
 # A server that logs one of these errors keeps running, and may even log that it has started.
 fatal_signs='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
+# A start waits for the leader of a group between the first of these lines and any of the others.
+leader_signs='Checking for leader of the Group : __ANALYTICS|My Analytics Node ID|Indexing Initialized|Data [Pp]urging'
 task_signs='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
 # Prints what the server has logged since the byte offset `mark`.
@@ -81,12 +83,23 @@ is_waiting_for_task_servers() {
     [ $((now - last_progress)) -gt 30 ]
 }
 
+# Succeeds if the start has waited two minutes for the leader of a group. The cluster has then lost a flag that only a stop of all
+# nodes brings back, whatever files this node has (facts: clustering, lost leader flag).
+is_waiting_for_leader() {
+    case $signs in
+    *urging* | *"Indexing Initialized"*) leader_found_at=$now ;;
+    *__ANALYTICS) ;;
+    *) leader_found_at=$now ;;
+    esac
+    [ $((now - leader_found_at)) -gt $((timeout < 240 ? timeout / 2 : 120)) ]
+}
+
 watch_start() {
     begin=$(date +%s)
-    last_progress=$begin was_seen=0
+    last_progress=$begin leader_found_at=$begin was_seen=0
     [ "$start_goal" = cluster ] && goal='Cluster initialization completed' || goal='WSO2 Carbon started in'
     while sleep 1; do
-        signs=$(print_new_log | grep -a -E -o "$start_signs|$fatal_signs") # Read the log first, or a server could start in between.
+        signs=$(print_new_log | grep -a -E -o "$start_signs|$fatal_signs|$leader_signs") # Read the log first, or a server could start in between.
         server=$(server_process)
         fatal_error=$(say "$signs" | grep -E "$fatal_signs" | sed -n 1p)
         now=$(date +%s)
@@ -109,6 +122,9 @@ watch_start() {
             repeat_count=$((repeat_count + 1))
             stop_server && start_server
             return
+        elif is_waiting_for_leader; then
+            is_cluster_stuck=1
+            complain "the start is stuck, but not because of this node's files: stop all nodes, then start them" && return 1
         elif [ $((now - begin)) -gt "$timeout" ]; then
             complain "the server has not logged \"$goal\" within $timeout s; the last lines of its log show why" && return 1
         fi
@@ -120,10 +136,11 @@ free_reserve() {
     as_owner rm -f -- "$backups/job/reserve"
 }
 
-# Ends a job that has failed. A server that the job has stopped gets its previous files, and starts again.
+# Ends a job that has failed. A server that the job has stopped gets its previous files and starts again, unless
+# the files are not the cause.
 recover() {
     free_reserve
-    [ "$was_stopped" = 1 ] && stop_server || exit 3
+    [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
     if [ -n "$backup_before" ]; then
         undo_target=$backup_before
         undo_files >/dev/null || { complain "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
@@ -161,7 +178,7 @@ end_job() {
 run_job_steps() { # STEP...
     trap end_job EXIT
     trap 'exit 3' TERM
-    was_stopped=0 uses_service=0 repeat_count=0 backup_before=''
+    was_stopped=0 is_cluster_stuck=0 uses_service=0 repeat_count=0 backup_before=''
     as_owner tee -- "$backups/job/process" >/dev/null <<PROCESS
 $$
 PROCESS

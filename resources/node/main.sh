@@ -74,6 +74,8 @@ read_deployment_value() { # OPTION VALUE
     --index-id) index_id=$2 ;;
     --previous-start) previous_start=$2 ;;
     --wait-for) awaited_members=$2 ;;
+    --observe) log_cursor=$2 ;;
+    --log-texts) log_texts=$2 ;;
     --record) records=$records$2$newline ;;
     *) return 1 ;;
     esac

@@ -83,30 +83,6 @@ snapshot_print_file() { # PATH
     fi
 }
 
-# Prints a JKS keystore in hexadecimal, without its private keys and trusted certificates. What remains are the
-# certificates that the server presents to every client.
-snapshot_print_certificates() { # PATH
-    as_owner od -A n -v -t u1 "$home/$1" 2>/dev/null | das_path=$1 awk '
-        function number(size,    value) { for (value = 0; size-- > 0;) value = value * 256 + byte[++at]; return value }
-        function copy(size) { while (size-- > 0 && at < count) out = out sprintf("%02x", byte[++at]) }
-        function part(width, keeps,    size) { size = number(width); if (keeps) { at -= width; copy(width + size) } else at += size }
-        function certificate(keeps) { part(2, keeps); part(4, keeps) }
-        { for (i = 1; i <= NF; i++) byte[++count] = $i }
-        END {
-            if (number(4) != 4277010157 || number(4) != 2) exit
-            for (entries = number(4); entries-- > 0 && at < count;) {
-                is_key = number(4) == 1
-                if (is_key) { out = out "00000001"; keys++ }
-                part(2, is_key)
-                at += 8
-                if (is_key) { part(4, 0); out = out "0000000000000000" "00000000" "00000001" }
-                chain = is_key ? number(4) : 1
-                for (n = 0; n < chain && at < count; n++) certificate(is_key && n == 0)
-            }
-            if (keys) printf "certificates feedfeed00000002%08x%s %s\n", keys, out, ENVIRON["das_path"]
-        }'
-}
-
 snapshot_print() {
     patterns=$snapshot_files
     [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
@@ -123,7 +99,8 @@ snapshot_print() {
         snapshot_print_file "$path" </dev/null || exit
     done || exit
     [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | grep -v -i truststore | while IFS= read -r path; do
-        snapshot_print_certificates "$path" </dev/null
+        certificates=$(print_certificates "$home/$path" </dev/null)
+        [ -z "$certificates" ] || printf 'certificates %s %s\n' "$certificates" "$path"
     done
     echo end
 }

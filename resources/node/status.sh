@@ -115,6 +115,7 @@ FOLDERS
         [ ! -f "$home/$path" ] || { report index_id "$(tr -d '[:space:]' <"$home/$path")" && break; }
     done
     [ -z "$shows_members$awaited_members" ] || wait_for_members
+    [ -z "$log_cursor" ] || print_observations
 }
 
 print_lock() {
@@ -162,7 +163,8 @@ run_status() {
     locate_home
     [ ! -d "$home" ] || call_as_owner print_lock
     if [ -z "$is_missing" ]; then
-        ! is_job_running || wait_for_job # The job of a deployment that has lost its connection may still be changing the node.
+        # A deployment waits for the job of an earlier one that has lost its connection, because it may still change the node.
+        [ -z "$shows_members$awaited_members" ] || ! is_job_running || wait_for_job
         call_as_owner print_folder_state || exit
         ! is_host_prepared || report prepared yes
     fi

@@ -1,11 +1,23 @@
-<!-- What servers write when something well known is wrong, what that means and what to do. The first row that fits an event
-     counts, so that a cause stands before what follows from it. A row fits if the event, its lower lines included, holds one of
-     the `signs`, which "|" parts, and the text of `also`. With a `logger` only events of that class count; without, those from
-     WARN on; with `until-started`, only before the start is complete.
-     Texts are those of the products, or of the report that is named (facts: logs, known errors).
-     packaging/translations.sh takes `means` and `cure` from here: each on a line of its own. -->
+<!-- Lists the texts that servers log for well-known problems, with their meaning and their remedy. The first row that matches an
+     event is used, so a cause must come before its consequences.
+
+     signs           The event, including its stack trace, must contain one of these texts. "|" separates them.
+     also            The event must contain this text too.
+     logger          Only events of this class match. Without it, only events of level WARN or higher match.
+     until-started   The row matches only until the server has completed its start.
+     kind            Decides for how long the error counts. ErrorKind in model/verify/knownerrors.h describes the values.
+
+     The texts are those of the products, or of the report that is named (facts: logs, known errors).
+     packaging/translations.sh extracts `means` and `cure`, so each must be on a line of its own. -->
 <known-errors>
-    <!-- What Java and the machine are short of. -->
+    <!-- Java prints these texts to the console and ends (facts: logs, java). -->
+    <error id="java.too-new" kind="permanent" signs="-Djava.endorsed.dirs=" also="is not supported"
+           means="This Java is too new for the server"
+           cure="Install Java 8, set JAVA_HOME to it, and start the server again"/>
+    <error id="java.memory" kind="permanent" signs="Could not reserve enough space"
+           means="The host has too little memory for the server's heap"
+           cure="Reduce the heap size of this node in the plan, or add memory"/>
+    <!-- Shortages of Java and of the host. -->
     <error id="server.memory" signs="java.lang.OutOfMemoryError"
            means="The server ran out of memory"
            cure="Increase the heap size of this node in the plan, then deploy"/>
@@ -87,6 +99,10 @@
     <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
+    <!-- wso2/carbon-analytics#1931 -->
+    <error id="database.deadlock" kind="traffic" signs="Deadlock found when trying to get lock|was deadlocked on lock resources|ERROR: deadlock detected|ORA-00060"
+           means="The database has cancelled a write because of a deadlock, so a script has failed"
+           cure="Run the script again. If this repeats, let each Spark worker run only one executor"/>
     <error id="database.statement" signs="Error occurred while executing : "
            means="A statement of a database script failed"
            cure="Read the cause below this line. Empty the database before you run the script again"/>
@@ -156,7 +172,7 @@
     <error id="store.datasource" signs="Error in activating analytics data service: null"
            means="The datasource of a record store is missing"
            cure="Compare the names in analytics-config.xml and analytics-datasources.xml"/>
-    <error id="store.failed" signs="Error in activating analytics data service"
+    <error id="store.failed" kind="permanent" signs="Error in activating analytics data service"
            means="The event stores failed to start"
            cure="Read the reason at the end of this line, then restart the node"/>
     <!-- Registry and user store. -->
@@ -186,13 +202,13 @@
            cure="Check the user database, its user, tables and driver"/>
     <!-- Clustering (rows 1, 5, 9). -->
     <!-- Seen in tests/realcluster: the server tries again, and succeeds once the member is back. -->
-    <error id="cluster.member-retry" severity="hint" signs="Exception while executing the check Group Member Removal flow"
+    <error id="cluster.member-retry" kind="outage" severity="hint" signs="Exception while executing the check Group Member Removal flow"
            means="This node waited for an indexer that had left"
-           cure="Start all indexers. While it waits, this node may log new members late: verify again in two minutes"/>
+           cure="Start all indexers. While it waits, this node may log new members late: check the status again in two minutes"/>
     <!-- wso2/kubernetes-apim#48, wso2/product-iots#598 -->
-    <error id="cluster.member-gone" signs="ExecutorServiceProxy.submitToMember"
+    <error id="cluster.member-gone" kind="outage" signs="ExecutorServiceProxy.submitToMember|TargetNotMemberException|MemberLeftException"
            means="This node still uses a member that has left the cluster"
-           cure="Restart this node"/>
+           cure="If this continues although all nodes run, restart this node"/>
     <error id="cluster.loopback" logger="HazelcastClusteringAgent" signs="localMemberHost is configured to use the loopback address"
            means="This node announces itself to the others as 127.0.0.1"
            cure="Set localMemberHost to the node's address: das-setup deploy --local"/>
@@ -202,7 +218,7 @@
     <error id="cluster.failed" signs="Cannot initialize cluster"
            means="Clustering failed to start"
            cure="Read the cause below this line"/>
-    <error id="cluster.quorum" logger="AnalyticsClusterManagerImpl" signs="Quorum is not satisfied"
+    <error id="cluster.quorum" kind="permanent" logger="AnalyticsClusterManagerImpl" signs="Quorum is not satisfied"
            means="The node stopped, because too few nodes were running"
            cure="Start the missing nodes, or reduce the static quorum"/>
     <error id="start.finalizer" signs="Cannot activate StartupFinalizerServiceComponent"
@@ -254,18 +270,18 @@
     <error id="ha.sync-failed" signs="CEP HA State syncing failed"
            means="The passive node could not copy the state of the active one"
            cure="Open the HA management port between them, then restart the passive node"/>
-    <error id="ha.connection" severity="warning" logger="TCPEventPublisher" signs="Error connection to|Ping failed to"
+    <error id="ha.connection" kind="outage" severity="warning" logger="TCPEventPublisher" signs="Error connection to|Ping failed to|Error on sending to|Error on reconnection to"
            means="The other node does not respond on its event sync port"
            cure="Start that node, or open the port between them"/>
     <!-- Spark (rows 39 to 41). -->
     <!-- wso2/product-ei#112 -->
-    <error id="spark.bind" signs="Cannot assign requested address" also="Service '"
+    <error id="spark.bind" kind="permanent" signs="Cannot assign requested address" also="Service '"
            means="The host name leads to an address that this host does not have"
            cure="Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command"/>
-    <!-- wso2/puppet-apim#49 -->
-    <error id="spark.meta-table" signs="SQL String can not be NULL"
-           means="recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml"
-           cure="Compare rdbms-config.xml with the original file. It may be from an older version"/>
+    <!-- wso2/puppet-apim#49 (facts: databases, refused writes) -->
+    <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
+           means="The database refused a write, and the record store does not log the reason"
+           cure="Run das-setup test, which checks the privileges and the server's settings"/>
     <error id="spark.mode" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
            means="The value of carbon.spark.master is not valid in this version"
            cure="Set it to local in DAS 3.0.x, to carbon in later versions"/>
@@ -275,7 +291,7 @@
     <error id="spark.class-path" signs="Unable to create the extra spark classpath"
            means="Spark's symbolic link is missing"
            cure="Create the link to the installation folder, with the same path on every node"/>
-    <error id="spark.no-master" signs="No Spark master is available in the cluster to be elected as the leader"
+    <error id="spark.no-master" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
            means="No Spark master is running"
            cure="Restart the analyzers"/>
     <!-- wso2/kubernetes-apim#53 -->
@@ -283,10 +299,10 @@
            means="The key alias in carbon.xml may be missing in the keystore"
            cure="Compare KeyAlias in carbon.xml with keytool -list"/>
     <!-- wso2-attic/product-das#349, wso2/carbon-analytics#1553 -->
-    <error id="spark.stopped" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application"
+    <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application"
            means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
-    <error id="spark.executor" signs="Error initializing analytics executor"
+    <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
            means="Spark failed to start"
            cure="Read the reason at the end of this line"/>
     <!-- wso2/puppet-apim#50 -->
@@ -305,14 +321,17 @@
     <error id="spark.context" severity="warning" signs="Spark SQL Context is not available"
            means="A script was started before the Spark cluster was ready"
            cure="If this continues, start at least as many analyzers as carbon.spark.master.count"/>
-    <error id="spark.heartbeat" severity="warning" logger="Master" signs="because we got no heartbeat in"
+    <error id="spark.heartbeat" kind="outage" severity="warning" logger="Master" signs="because we got no heartbeat in"
            means="A Spark worker stopped responding"
            cure="Check that the analyzer runs and has enough memory"/>
+    <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
+           means="Spark has lost the connection to another analyzer"
+           cure="Start that analyzer, and open Spark's ports between the analyzers"/>
     <!-- wso2-attic/product-das#351 -->
     <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
            means="An index is locked by a server that was killed"
            cure="Stop the node, delete the write.lock named in this line, then start the node"/>
-    <error id="index.unreachable" severity="warning" signs="Error in sending remote record batch put to member"
+    <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
            cure="Start all indexers, and check that they have joined the cluster"/>
     <!-- Deployment synchronizer (rows 34 to 36). -->
@@ -340,6 +359,9 @@
     <error id="sync.start" signs="Error while initializing a deployment synchronizer"
            means="The deployment synchronizer failed to start"
            cure="Read the cause below this line"/>
+    <error id="sync.half-checkout" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="NullPointerException"
+           means="The synchronizer fails at every run, probably because its first checkout was interrupted"
+           cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
     <error id="sync.cycle" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="failed"
            means="A run of the deployment synchronizer failed"
            cure="Read the cause below this line"/>
@@ -352,6 +374,10 @@
     <error id="tls.expired" signs="CertificateExpiredException"
            means="A certificate has expired"
            cure="Replace it in the keystore and in the clients' truststores"/>
+    <!-- wso2/docker-apim#56. The gadget server logs this with the level INFO. -->
+    <error id="dashboard.certificate" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
+           means="Dashboards stay empty, because the certificate lacks the host name that the portal uses"
+           cure="Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has"/>
     <error id="tls.name" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
            means="A certificate was issued for another host name"
            cure="Connect with the name in the certificate, or replace the certificate"/>
@@ -359,4 +385,33 @@
     <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
+    <!-- The way of an event (facts: logs, lost events). These rows come last, because the rows above name their causes. -->
+    <!-- wso2/analytics-apim#894 -->
+    <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
+           means="A publisher is refused because of its password, so its events are lost"
+           cure="Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings"/>
+    <!-- wso2/product-iots#1009, wso2/product-apim#2956 -->
+    <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId"
+           means="Events are dropped, because their stream is not deployed on this node"
+           cure="Deploy the stream on this node, in the version that the publisher sends"/>
+    <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event"
+           means="Events are dropped, because they do not match their stream"
+           cure="Compare the stream's definition on this node with that of the publisher"/>
+    <error id="events.no-store" kind="permanent" signs="Unable to deploy the event store"
+           means="The events of a stream are not stored, because its event store could not be deployed"
+           cure="Read the cause below this line, and deploy the file in deployment/server/eventsink again"/>
+    <error id="events.not-processed" kind="traffic" signs="Error processing event|Error in dispatching events"
+           means="Accepted events were not stored, or not indexed"
+           cure="Check that all indexers and the event store run, and read the cause below this line"/>
+    <error id="events.queue-full" kind="traffic" signs="Event queue is full"
+           means="Events are dropped, because this node cannot pass them on to the address in this line"
+           cure="Start the receiver at that address, and let this node reach it"/>
+    <!-- wso2/product-is#7612 -->
+    <error id="events.no-receiver" kind="traffic" signs="Cannot borrow client for"
+           means="This node cannot sign in at the receiver in this line, so its events do not arrive there"
+           cure="Check that receiver's address, certificate and password in the file in deployment/server/eventpublishers"/>
+    <!-- wso2/carbon-analytics#386 -->
+    <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed"
+           means="A Carbon application failed to deploy, and the server has removed its artifacts again"
+           cure="Read the error above this line, correct the application, and deploy it again"/>
 </known-errors>

@@ -57,9 +57,9 @@ private slots:
         const CliRun run = verify();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.out.count('\n'), 7);
-        QVERIFY2(run.out.contains("failed  receiver1  5 of 6 others, missing: dashboard  "),
+        QVERIFY2(run.out.contains("ok  receiver1  5 of 6 others, not seen: dashboard  "),
                  run.out.constData());
-        QVERIFY2(run.err.contains("error  member.left  receiver1  " +
+        QVERIFY2(run.err.contains("error  member.down  dashboard  " +
                                   logOf(u"receiver1"_s).toUtf8() + ":"),
                  run.err.constData());
     }
@@ -98,8 +98,8 @@ private slots:
         QCOMPARE(first[u"node"_s].toString(), u"receiver1"_s);
         QCOMPARE(first[u"members"_s].toArray().size(), 5);
         QCOMPARE(first[u"missing"_s].toArray(), QJsonArray{u"dashboard"_s});
-        const QJsonObject error = first[u"errors"_s].toArray().at(0).toObject();
-        QCOMPARE(error[u"id"_s].toString(), u"member.left"_s);
+        const QJsonObject error = nodes.last()[u"errors"_s].toArray().at(0).toObject();
+        QCOMPARE(error[u"id"_s].toString(), u"member.down"_s);
         QCOMPARE(error[u"file"_s].toString(), logOf(u"receiver1"_s));
         QVERIFY(error[u"line"_s].toInt() > 0);
         QVERIFY(!error[u"message"_s].toString().isEmpty());
@@ -112,10 +112,8 @@ private slots:
         QVERIFY(QFile::remove(logOf(u"dashboard"_s)));
         const CliRun run = verify();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.out.contains("failed  dashboard  6 of 6 others  no log\n"),
-                 run.out.constData());
-        QVERIFY2(run.err.contains(logOf(u"dashboard"_s).toUtf8() + " does not exist"),
-                 run.err.constData());
+        QVERIFY2(run.out.contains("failed  dashboard  6 of 6 others"), run.out.constData());
+        QVERIFY2(run.err.contains("log.missing  dashboard"), run.err.constData());
     }
 
     void no_log_at_all_exits_with_3()

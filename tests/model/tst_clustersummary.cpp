@@ -61,19 +61,6 @@ private slots:
         QCOMPARE_GE(summary.errors, 2);
     }
 
-    void report_lists_each_node_followed_by_its_issues()
-    {
-        test::LogCluster cluster(m_plan);
-        cluster.startAll();
-        cluster.add(u"receiver1"_s, u"ERROR"_s, u"a.B"_s, u"first\nsecond line"_s);
-        const QList<NodeVerdict> verdicts = judge(cluster);
-        const QStringList lines = reportOf(verdicts).split(u'\n');
-        QCOMPARE(lines[0], lineOf(verdicts[0]));
-        QCOMPARE(lines[1], lineOf(verdicts[0].issues[0], u"receiver1"_s));
-        QCOMPARE(lines[2], lineOf(verdicts[1]));
-        QCOMPARE(lines.last(), QString());
-    }
-
     void shared_cause_is_reported_once_with_all_its_nodes()
     {
         test::LogCluster cluster(m_plan);

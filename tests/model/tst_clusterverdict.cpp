@@ -10,6 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
+using namespace std::chrono_literals;
 using test::LogCluster;
 
 namespace {
@@ -40,7 +41,18 @@ NodeVerdict verdictOf(const QList<NodeVerdict> &verdicts, const QString &node)
     return *std::ranges::find(verdicts, node, &NodeVerdict::node);
 }
 
-/// "NODE ID" of every issue above a hint.
+/// Returns the other nodes that are not members of one cluster with `node`.
+QStringList missingOf(const QList<NodeVerdict> &verdicts, const QString &node)
+{
+    QStringList missing;
+    for (const NodeVerdict &other : verdicts) {
+        if (other.node != node && !verdictOf(verdicts, node).members.contains(other.node))
+            missing.append(other.node);
+    }
+    return missing;
+}
+
+/// Returns "NODE ID" for every error and warning.
 QStringList issuesOf(const QList<NodeVerdict> &verdicts)
 {
     QStringList found;
@@ -74,12 +86,8 @@ private slots:
         const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
         QCOMPARE(issuesOf(verdicts), QStringList());
         for (const NodeVerdict &verdict : verdicts) {
-            QVERIFY2(verdict.isFine(), qPrintable(verdict.node));
             QCOMPARE(verdict.members.size(), plan.nodes.size() - 1);
-            QVERIFY2(verdict.state.startsWith("started in 42 s"_L1), qPrintable(verdict.state));
         }
-        QVERIFY(verdicts[0].state.contains("coordinator"_L1));
-        QVERIFY(verdicts[0].state.contains("HA active"_L1));
     }
 
     void outdated_leader_in_one_cluster_is_not_a_split_brain()
@@ -132,7 +140,7 @@ private slots:
         cluster.start(u"dashboard"_s);
         const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
         QCOMPARE(verdictOf(verdicts, u"dashboard"_s).members, QStringList());
-        QCOMPARE(verdictOf(verdicts, u"receiver1"_s).missing, QStringList{u"dashboard"_s});
+        QCOMPARE(missingOf(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
     }
 
     void same_request_in_two_logs_confirms_membership()
@@ -147,10 +155,10 @@ private slots:
         cluster.start(second);
         cluster.replaceInLog(first, "Member joined", "Nobody joined");
         cluster.add(first, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s, u"Sent "_s + request);
-        QCOMPARE(verdictOf(verdictsOf(plan, cluster), second).missing, QStringList{first});
+        QCOMPARE(missingOf(verdictsOf(plan, cluster), second), QStringList{first});
         cluster.add(second, u"INFO"_s, u"a.SynchronizeRepositoryRequest"_s,
                     u"Received "_s + request);
-        QCOMPARE(verdictOf(verdictsOf(plan, cluster), second).missing, QStringList());
+        QCOMPARE(missingOf(verdictsOf(plan, cluster), second), QStringList());
     }
 
     /// Let in together while a third was up: neither of the two ever logs the other.
@@ -165,14 +173,14 @@ private slots:
 
         LogCluster withoutThird = cluster;
         withoutThird.kill(u"receiver1"_s);
-        const QStringList left = verdictOf(verdictsOf(plan, withoutThird), u"analyzer1"_s).missing;
+        const QStringList left = missingOf(verdictsOf(plan, withoutThird), u"analyzer1"_s);
         QCOMPARE(left, QStringList{u"receiver1"_s}); // receiver2 took both in, too
 
         cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
         const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
         QCOMPARE(verdictOf(verdicts, u"analyzer2"_s).members,
                  (QStringList{u"indexer2"_s, u"dashboard"_s}));
-        QCOMPARE(verdictOf(verdicts, u"analyzer1"_s).missing.size(), 3);
+        QCOMPARE(missingOf(verdicts, u"analyzer1"_s).size(), 3);
     }
 
     void joins_logged_by_a_dead_node_are_ignored()
@@ -188,8 +196,7 @@ private slots:
         cluster.add(u"receiver1"_s, u"INFO"_s, kWka,
                     u"Member joined [id-indexer1-3]: /%1:%2"_s.arg(plan.node(u"indexer1"_s)->ip)
                         .arg(plan.node(u"indexer1"_s)->port));
-        QVERIFY(
-            verdictOf(verdictsOf(plan, cluster), u"receiver2"_s).missing.contains(u"indexer1"_s));
+        QVERIFY(missingOf(verdictsOf(plan, cluster), u"receiver2"_s).contains(u"indexer1"_s));
     }
 
     /// Hazelcast advertises 127.0.0.1 with port 0.
@@ -233,7 +240,7 @@ private slots:
                             .arg(plan.nodes[1 - i].port));
         const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
         QVERIFY(!issuesOf(verdicts).contains(plan.nodes[0].id + u" cluster.two-coordinators"_s));
-        QCOMPARE(verdicts[0].missing, QStringList());
+        QCOMPARE(verdicts[0].members.size(), 1);
     }
 
     void each_problem_is_reported_on_the_affected_node_data()
@@ -264,9 +271,9 @@ private slots:
         }
         for (const QString &one : found)
             QVERIFY2(all.contains(one), qPrintable(one + u" not in "_s + all.join(u", "_s)));
-        // Nothing is said twice about one node, but what names another node each.
+
         for (const QString &one : all)
-            QVERIFY2(all.count(one) == 1 || one.contains(" member."_L1), qPrintable(one));
+            QVERIFY2(all.count(one) == 1, qPrintable(one));
     }
 
     void every_issue_id_has_a_test_row()
@@ -288,38 +295,181 @@ private slots:
         QVERIFY2(line.contains("Cluster domain: other"), line.constData());
     }
 
-    void dead_node_is_missing_from_all_other_nodes()
+    void dead_node_is_reported_once_data()
+    {
+        QTest::addColumn<QString>("node");
+        for (const NodePlan &node : sevenNodes().nodes)
+            QTest::newRow(qPrintable(node.id)) << node.id;
+    }
+    void dead_node_is_reported_once()
+    {
+        QFETCH(const QString, node);
+        LogCluster cluster(sevenNodes());
+        cluster.startAll();
+        cluster.kill(node);
+        cluster.logShardMapping();
+        cluster.add(node == "receiver1"_L1 ? u"receiver2"_s : u"receiver1"_s, u"ERROR"_s,
+                    u"a.TCPEventPublisher"_s, u"Error on sending to 192.0.2.11:11224"_s);
+        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
+        QCOMPARE(issuesOf(verdicts), QStringList{node + u" member.down"_s});
+        for (const NodeVerdict &verdict : verdicts)
+            QCOMPARE(verdict.members.size(), verdict.node == node ? 0 : 5);
+    }
+
+    void nodes_that_only_a_dead_node_had_logged_stay_one_cluster()
+    {
+        ClusterPlan plan = sevenNodes();
+        plan.nodes.removeIf([](const NodePlan &node) {
+            return !node.roles.testFlag(Role::Indexer) && !node.roles.testFlag(Role::Dashboard);
+        });
+        plan.deploymentSync = {};
+        LogCluster cluster(plan);
+        for (const QString &node : {u"dashboard"_s, u"indexer1"_s, u"indexer2"_s})
+            cluster.start(node);
+        cluster.replaceInLog(u"indexer1"_s, "Member joined", "x");
+        cluster.kill(u"dashboard"_s);
+        QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList{u"dashboard member.down"_s});
+    }
+
+    void missing_log_is_reported_only_on_its_own_node()
+    {
+        const ClusterPlan plan = sevenNodes();
+        for (const NodePlan &node : plan.nodes) {
+            LogCluster cluster(plan);
+            cluster.startAll();
+            cluster.removeLog(node.id);
+            QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList{node.id + u" log.missing"_s});
+        }
+    }
+
+    void outdated_shard_mapping_of_one_node_is_ignored()
     {
         LogCluster cluster(sevenNodes());
         cluster.startAll();
-        cluster.kill(u"receiver1"_s); // the coordinator: another is elected, and that is right
-        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
-        for (const NodeVerdict &verdict : verdicts) {
-            QCOMPARE(verdict.missing.contains(u"receiver1"_s), verdict.node != "receiver1"_L1);
-            QCOMPARE(verdict.missing.size(), verdict.node == "receiver1"_L1 ? 6 : 1);
-        }
-        QVERIFY(!issuesOf(verdicts).contains(u"receiver1 cluster.two-coordinators"_s));
-        QVERIFY(!issuesOf(verdicts).contains(u"receiver1 member.missing"_s)); // said once
+        cluster.add(u"dashboard"_s, u"INFO"_s, u"a.IndexNodeCoordinator"_s,
+                    u"Indexing node left, current shard mapping: {0={index-indexer1=null}}"_s);
+        const QByteArray staleLog = cluster.log(u"dashboard"_s);
+        cluster.wait(1min);
+        cluster.logShardMapping();
+        cluster.replaceInLog(u"dashboard"_s, cluster.log(u"dashboard"_s), staleLog);
+        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)), QStringList());
     }
 
-    void missing_log_leaves_only_its_own_node_unconfirmed()
+    void dropped_indexer_is_found_in_logs_that_begin_after_the_start()
     {
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
         cluster.startAll();
-        QList<Result<LogFacts>> nodes = cluster.parsedLogs();
-        nodes[6] = fail(u"no log"_s); // the last logs no join, but is in all other logs
-        QList<NodeVerdict> verdicts = judgeCluster(*profileById(plan.product), plan, nodes);
-        QCOMPARE(issuesOf(verdicts), QStringList{plan.nodes[6].id + u" log.missing"_s});
-        QCOMPARE(verdicts[6].missing, QStringList());
-        QVERIFY(!verdicts[6].isFine());
+        for (const NodePlan &node : plan.nodes)
+            cluster.replaceInLog(node.id, cluster.log(node.id), {});
+        cluster.logShardMapping({u"indexer2"_s});
+        QStringList issues = issuesOf(verdictsOf(plan, cluster));
+        issues.removeIf([](const QString &issue) { return issue.endsWith("log.cut"_L1); });
+        QCOMPARE(issues, QStringList{u"indexer2 index.dropped"_s});
+    }
 
-        nodes = cluster.parsedLogs();
-        nodes[0] = fail(u"no log"_s); // the first is in no other log
-        verdicts = judgeCluster(*profileById(plan.product), plan, nodes);
-        QCOMPARE(verdicts[0].missing.size(), 6);
-        QCOMPARE(verdicts[1].missing, QStringList{plan.nodes[0].id});
-        QCOMPARE(verdicts[1].issues.first().id, u"member.unproved"_s);
+    void start_that_waits_for_the_leader_is_slow_at_first_and_then_stuck()
+    {
+        LogCluster cluster(sevenNodes());
+        cluster.startAll();
+        const QByteArray log = cluster.log(u"dashboard"_s);
+        const qsizetype end = log.indexOf('\n', log.indexOf("Checking for leader")) + 1;
+        cluster.replaceInLog(u"dashboard"_s, log.sliced(end), {});
+        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)),
+                 QStringList{u"dashboard start.unfinished"_s});
+        cluster.wait(2min);
+        cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
+        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
+        QCOMPARE(issuesOf(verdicts), QStringList{u"dashboard start.stuck"_s});
+        QVERIFY(verdicts.last().issues.first().fix.label.startsWith("Stop all nodes"_L1));
+    }
+
+    void standalone_server_is_healthy()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.nodes.resize(1);
+        plan.nodes[0].ip = u"127.0.0.1"_s;
+        const QString node = plan.nodes[0].id;
+        LogCluster cluster(plan);
+        cluster.start(node);
+        cluster.replaceInLog(node, "Clustering has been enabled", "Clustering has been disabled");
+        cluster.replaceInLog(node, "Connected to mount", "x");
+        cluster.replaceInLog(node, "Started SPARK MASTER", "Starting SPARK in the LOCAL mode");
+        QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
+    }
+
+    void cluster_with_its_own_membership_scheme_is_healthy()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        LogCluster cluster(plan);
+        cluster.startAll();
+        plan.cluster.membership = Membership::KeepExisting;
+        for (NodePlan &node : plan.nodes) {
+            cluster.replaceInLog(node.id, "Using wka", "Using aws");
+            node.ip.clear();
+        }
+        const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
+        QCOMPARE(issuesOf(verdicts), QStringList());
+        QCOMPARE(verdicts[0].members.size(), 1);
+    }
+
+    void error_counts_only_while_it_continues_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QList<int>>("pauses"); // The minutes that pass after each occurrence.
+        QTest::addColumn<Severity>("severity");
+        const QString outage = u"Communications link failure"_s;
+        QTest::newRow("just now") << outage << QList<int>{1} << Severity::Error;
+        QTest::newRow("yesterday") << outage << QList<int>{1440} << Severity::Warning;
+        QTest::newRow("every hour") << outage << QList<int>{60, 60, 59} << Severity::Error;
+        QTest::newRow("every minute, until an hour ago")
+            << outage << QList<int>{1, 1, 60} << Severity::Warning;
+        QTest::newRow("twice, months apart")
+            << outage << QList<int>{90000, 4000} << Severity::Warning;
+        QTest::newRow("until a restart")
+            << u"SparkContext has been shutdown"_s << QList<int>{90000} << Severity::Error;
+        QTest::newRow("during a restart of a peer")
+            << u"TargetNotMemberException"_s << QList<int>{5} << Severity::Warning;
+        QTest::newRow("unknown, once") << u"odd"_s << QList<int>{0} << Severity::Warning;
+        QTest::newRow("unknown, continuing") << u"odd"_s << QList<int>{5, 4} << Severity::Error;
+        QTest::newRow("unknown, ended") << u"odd"_s << QList<int>{5, 5, 600} << Severity::Warning;
+    }
+    void error_counts_only_while_it_continues()
+    {
+        QFETCH(const QString, text);
+        QFETCH(const QList<int>, pauses);
+        QFETCH(const Severity, severity);
+        LogCluster cluster(sevenNodes());
+        cluster.startAll();
+        for (const int pause : pauses) {
+            cluster.add(u"dashboard"_s, u"ERROR"_s, u"a.B"_s, text);
+            cluster.wait(std::chrono::minutes(pause));
+        }
+        cluster.add(u"dashboard"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
+        const QList<Issue> issues = verdictsOf(sevenNodes(), cluster).last().issues;
+        QCOMPARE(issues.size(), 1);
+        QCOMPARE(issues[0].severity, severity);
+        QVERIFY2(issues[0].detail.contains("at 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
+    }
+
+    void error_during_the_start_stays_unless_it_only_cost_events()
+    {
+        LogCluster cluster(sevenNodes());
+        cluster.startAll();
+        cluster.replaceInLog(u"receiver2"_s, "WSO2 Carbon started", "x");
+        cluster.add(u"receiver2"_s, u"ERROR"_s, u"a.B"_s,
+                    u"Cannot start Thrift server on port 7611"_s);
+        cluster.add(u"receiver2"_s, u"ERROR"_s, u"a.B"_s, u"Dropping wrongly formatted event"_s);
+        cluster.add(u"receiver2"_s, u"INFO"_s, u"a.StartupFinalizerServiceComponent"_s,
+                    u"WSO2 Carbon started in 42 sec"_s);
+        for (int i = 0; i < 2; ++i) {
+            const QList<Issue> issues = verdictsOf(sevenNodes(), cluster)[1].issues;
+            QCOMPARE(issues.size(), 2);
+            QVERIFY(issues[0].id == "port.thrift"_L1 && issues[0].severity == Severity::Error);
+            QVERIFY(issues[1].id == "events.dropped"_L1 && issues[1].severity == Severity::Warning);
+            cluster.wait(1000h);
+            cluster.add(u"receiver2"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
+        }
     }
 
     void truncated_log_is_reported_only_as_truncated()
@@ -348,8 +498,6 @@ private:
         });
         row("no log at all", {u"indexer1 log.missing"_s},
             [](LogCluster &cluster) { cluster.removeLog(u"indexer1"_s); });
-        row("no log of the first", {u"receiver1 log.missing"_s, u"receiver2 member.unproved"_s},
-            [](LogCluster &cluster) { cluster.removeLog(u"receiver1"_s); });
         row("begins after the start", {u"indexer1 log.cut"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Starting WSO2 Carbon", "x");
         });
@@ -366,7 +514,19 @@ private:
             cluster.add(u"analyzer1"_s, u"WARN"_s, u"a.StartupFinalizerServiceComponent"_s,
                         u"Waiting for required OSGi services: a.B,"_s);
         });
-        row("stopped", {u"indexer1 start.stopped"_s, u"receiver1 member.left"_s},
+        row("start without an end", {u"indexer1 start.stuck"_s}, [](LogCluster &cluster) {
+            cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
+            cluster.wait(1h);
+            cluster.add(u"indexer1"_s, u"INFO"_s, u"a.B"_s, u"x"_s);
+        });
+        row("Java is too new", {u"indexer1 java.too-new"_s, u"indexer1 start.stopped"_s},
+            [](LogCluster &cluster) {
+                const QByteArray log = cluster.log(u"indexer1"_s);
+                cluster.replaceInLog(
+                    u"indexer1"_s, log,
+                    log + "-Djava.endorsed.dirs=/srv/lib/endorsed is not supported.\n");
+            });
+        row("stopped", {u"indexer1 start.stopped"_s},
             [](LogCluster &cluster) { cluster.stop(u"indexer1"_s); });
         row("unknown errors", {u"indexer1 log.errors"_s}, [](LogCluster &cluster) {
             cluster.add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"unheard of"_s);
@@ -415,7 +575,7 @@ private:
             [](LogCluster &cluster) {
                 cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s});
             });
-        row("died", {u"indexer1 member.left"_s, u"dashboard member.left"_s},
+        row("died", {u"indexer1 member.down"_s},
             [](LogCluster &cluster) { cluster.kill(u"indexer1"_s); });
         row("stranger", {u"indexer1 member.stranger"_s}, [](LogCluster &cluster) {
             cluster.add(u"indexer1"_s, u"INFO"_s, kWka, u"Member joined [x]: /10.9.9.9:4000"_s);
@@ -485,8 +645,25 @@ private:
             cluster.add(u"indexer1"_s, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s,
                         u"Sent [SynchronizeRepositoryRequest{messageId=y}]"_s);
         });
-        row("nothing committed", {u"receiver1 sync.nothing"_s},
-            [](LogCluster &cluster) { cluster.replaceInLog(u"receiver1"_s, "Sent [Synch", "x"); });
+        row("one indexer dropped out", {u"indexer2 index.dropped"_s},
+            [](LogCluster &cluster) { cluster.logShardMapping({u"indexer2"_s}); });
+        row("both indexers dropped out",
+            {u"indexer1 index.dropped"_s, u"indexer2 index.dropped"_s, u"indexer1 index.shards"_s},
+            [](LogCluster &cluster) {
+                cluster.logShardMapping({u"indexer1"_s, u"indexer2"_s});
+            });
+        row("both indexers stopped", {u"indexer1 index.shards"_s}, [](LogCluster &cluster) {
+            cluster.stop(u"indexer1"_s);
+            cluster.stop(u"indexer2"_s);
+        });
+        row("indexer replaced with a new ID", {u"indexer1 index.former-owner"_s},
+            [](LogCluster &cluster) {
+                cluster.logShardMapping({u"indexer2"_s});
+                cluster.replaceInLog(u"indexer2"_s, "ID: index-indexer2", "ID: new");
+            });
+        row("both receivers on standby", {u"receiver1 ha.none-stores"_s}, [](LogCluster &cluster) {
+            cluster.replaceInLog(u"receiver1"_s, "HA Active", "HA Passive");
+        });
     }
 
     QSet<QString> m_seen;

@@ -359,6 +359,53 @@ const Sample kSamples[] = {
      "Deployment synchronization update for tenant -1234 failed"},
     {"sync.cycle", "ERROR", kScheduler,
      "Deployment synchronization commit for tenant -1234 failed"},
+    {"sync.half-checkout", "ERROR", kScheduler,
+     "Deployment synchronization update for tenant -1234 failed", "java.lang.NullPointerException"},
+    {"sync.half-checkout", "ERROR", kScheduler,
+     "Deployment synchronization commit for tenant -1234 failed", "java.lang.NullPointerException"},
+    {"java.too-new", "FATAL", "java",
+     "-Djava.endorsed.dirs=/srv/das/lib/endorsed is not supported."},
+    {"java.memory", "FATAL", "java", "Error occurred during initialization of VM",
+     "Could not reserve enough space for object heap"},
+    {"database.deadlock", "ERROR", "a.B", "x",
+     "BatchUpdateException: Deadlock found when trying to get lock; try restarting transaction"},
+    {"database.deadlock", "ERROR", "a.B", "x",
+     "Transaction (Process ID 52) was deadlocked on lock resources with another process"},
+    {"database.deadlock", "ERROR", "a.B", "x", "PSQLException: ERROR: deadlock detected"},
+    {"database.deadlock", "ERROR", "a.B", "x",
+     "ORA-00060: deadlock detected while waiting for resource"},
+    {"spark.meta-table", "ERROR", "a.B", "Error in adding records: SQL String cannot be NULL"},
+    {"cluster.member-gone", "ERROR", "a.AnalyticsRelation",
+     "Error in cluster execute all: com.hazelcast.spi.exception.TargetNotMemberException: Not "
+     "Member!"},
+    {"cluster.member-gone", "ERROR", "a.B", "x", "com.hazelcast.core.MemberLeftException"},
+    {"ha.connection", "ERROR", kTcp, "Error on sending to 192.0.2.11:11224"},
+    {"ha.connection", "ERROR", kTcp, "Error on reconnection to 192.0.2.11:11224"},
+    {"spark.peer-lost", "ERROR", "a.Worker",
+     "Connection to master failed! Waiting for master to reconnect..."},
+    {"spark.peer-lost", "ERROR", "a.TransportClient",
+     "Failed to send RPC 717 to analyzer1/192.0.2.13:7077"},
+    {"spark.peer-lost", "ERROR", "a.TaskSchedulerImpl",
+     "Lost executor 1 on analyzer2: worker lost"},
+    {"dashboard.certificate", "INFO", "a.BasicHttpFetcher", "",
+     "SSLException: hostname in certificate didn't match: <localhost> != <das1>"},
+    {"dashboard.certificate", "INFO", "a.BasicHttpFetcher", "",
+     "CertificateException: No subject alternative names present"},
+    {"events.denied", "ERROR", "a.Authenticator", "wrong userName or password"},
+    {"events.no-stream", "ERROR", "a.QueueWorker",
+     "Dropping wrongly formatted event sent for -1234",
+     "Caused by: a.EventConversionException: No StreamDefinition for streamId orders:1.0.0 present "
+     "in cache"},
+    {"events.dropped", "ERROR", "a.QueueWorker", "Dropping wrongly formatted event sent for -1234"},
+    {"events.no-store", "ERROR", "a.B", "Unable to deploy the event store: ORDERS.xml"},
+    {"events.not-processed", "ERROR", "a.AnalyticsEventQueueWorker", "Error processing event."},
+    {"events.not-processed", "ERROR", "a.B", "Error in dispatching events:null"},
+    {"events.queue-full", "WARN", "a.DataPublisher",
+     "Event queue is full, unable to process the event for endpoint group"},
+    {"events.no-receiver", "ERROR", "a.DataEndpointConnectionWorker",
+     "Error while trying to connect to the endpoint. Cannot borrow client for ssl://das:7712"},
+    {"artifacts.reverted", "INFO", "a.ApplicationManager",
+     "Reverting successfully deployed artifcats in this CApp : Orders_1.0.0"},
     {"sync.unversioned", "INFO", kSvn, "Unversioned file problem. Retrying 1"},
 };
 
@@ -401,6 +448,8 @@ private slots:
             << QByteArray(start + "/>") << u"<error> needs the attribute cure"_s;
         QTest::newRow("unknown severity") << QByteArray(start + "cure='c' severity='warn'/>")
                                           << u"there is no severity \"warn\""_s;
+        QTest::newRow("unknown kind")
+            << QByteArray(start + "cure='c' kind='odd'/>") << u"there is no kind \"odd\""_s;
         QTest::newRow("broken XML") << "<error></warning>"_ba << QString();
     }
 
@@ -431,7 +480,7 @@ private slots:
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].known->id, QLatin1StringView(sample.id));
         QCOMPARE(facts.errors[0].place.line, sample.isAfterStart ? 2 : 1);
-        QCOMPARE(facts.others.count, 0);
+        QCOMPARE(facts.unknownErrors.size(), 0);
     }
 
     /// Also where kernel 4.4.2 writes a message of several lines as one (facts: logs, lines).
@@ -507,7 +556,7 @@ private slots:
         QFETCH(const QString, message);
         QFETCH(const QByteArray, more);
         QFETCH(const QString, text);
-        QCOMPARE(factsOf(lineOf("ERROR", "a.B", message) + more).others.text(), text);
+        QCOMPARE(factsOf(lineOf("ERROR", "a.B", message) + more).unknownErrors.at(0).text(), text);
     }
 
     void low_level_events_match_only_errors_that_name_a_logger_class()
@@ -518,14 +567,28 @@ private slots:
         QCOMPARE(factsOf(lineOf("WARN", "a.B", u"Ping failed to x"_s)).errors.size(), 0);
     }
 
-    void unknown_errors_are_counted_and_unknown_warnings_are_not()
+    void different_unknown_errors_are_listed_separately()
     {
-        const LogFacts facts =
-            factsOf(lineOf("WARN", "a.B", u"w"_s) + lineOf("ERROR", "a.B", u"one"_s) +
-                    lineOf("FATAL", "a.B", u"two"_s));
-        QCOMPARE(facts.others.count, 2);
-        QCOMPARE(facts.others.place.line, 2);
-        QCOMPARE(facts.others.text(), u"two"_s);
+        const LogFacts facts = factsOf(
+            lineOf("WARN", "a.B", u"w"_s) + lineOf("ERROR", "a.B", u"order 17 failed"_s) +
+            lineOf("FATAL", "a.B", u"two"_s) + lineOf("ERROR", "a.B", u"order 4f2 failed"_s));
+        QCOMPARE(facts.unknownErrors.size(), 2);
+        QCOMPARE(facts.unknownErrors[0].count, 2);
+        QCOMPARE(facts.unknownErrors[0].place.line, 2);
+        QCOMPARE(facts.unknownErrors[0].text(), u"order 4f2 failed"_s);
+        QCOMPARE(facts.unknownErrors[1].place.line, 3);
+    }
+
+    void failed_event_store_is_forgotten_once_it_is_deployed()
+    {
+        const char *deployer = "a.AnalyticsEventStoreDeployer";
+        const QByteArray failed =
+            lineOf("ERROR", deployer, u"Unable to deploy the event store: A.xml"_s);
+        const QString deployed = u"Deployed successfully analytics event store: "_s;
+        QCOMPARE(factsOf(failed + lineOf("INFO", deployer, deployed + u"B.xml"_s)).errors.size(),
+                 1);
+        QCOMPARE(factsOf(failed + lineOf("INFO", deployer, deployed + u"A.xml"_s)).errors.size(),
+                 0);
     }
 
     void repeated_error_is_merged_with_first_line_and_last_text()
@@ -561,7 +624,8 @@ private slots:
     {
         QFETCH(const QString, text);
         const LogFacts facts = factsOf(lineOf("ERROR", "a.B", text));
-        QVERIFY2(!facts.others.text().contains("s3c"_L1), qPrintable(facts.others.text()));
+        const QString quoted = QList(facts.errors + facts.unknownErrors).at(0).text();
+        QVERIFY2(!quoted.contains("s3c"_L1), qPrintable(quoted));
     }
 };
 

@@ -80,8 +80,9 @@ private slots:
 
     void truncated_status_is_a_failure()
     {
-        QVERIFY(readNodeState(u"n1"_s, "server=12:34\n", kNode).failure);
-        QVERIFY(readNodeState(u"n1"_s, "server=12:34\ninstalled=yes\n", kNode).isRunning());
+        QVERIFY(readNodeState(u"n1"_s, parsePorcelain("server=12:34\n"), kNode).failure);
+        QVERIFY(readNodeState(u"n1"_s, parsePorcelain("server=12:34\ninstalled=yes\n"), kNode)
+                    .isRunning());
     }
 
     void invalid_node_in_a_history_is_never_contacted()

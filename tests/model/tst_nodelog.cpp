@@ -85,7 +85,7 @@ private slots:
                                          u"Waiting for required Listener: https"_s)
                                  << &LogFacts::waitsFor << u"Listener: https"_s;
         QTest::newRow("stopped") << info(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
-                                 << &LogFacts::stopped << u"Halting JVM"_s;
+                                 << &LogFacts::stopped << QString();
         QTest::newRow("no clustering")
             << info(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
             << &LogFacts::clusteringOff << QString();
@@ -212,7 +212,7 @@ private slots:
                                        runStart() + started(2));
         QCOMPARE(facts.run.place.line, 6);
         QCOMPARE(facts.started.value, u"2"_s);
-        QCOMPARE(facts.others.count, 0);
+        QCOMPARE(facts.unknownErrors.size(), 0);
         QVERIFY(!facts.domain.isKnown());
     }
 
@@ -228,9 +228,9 @@ private slots:
         log.feed(line.sliced(80));
         QVERIFY(log.facts().started.isKnown());
         log.feed(error(u"x"_s));
-        QCOMPARE(log.facts().others.count, 1);
+        QCOMPARE(log.facts().unknownErrors.size(), 1);
         log.feed("Caused by: Too many connections\n");
-        QCOMPARE(log.facts().others.count, 0); // now it is a known one
+        QCOMPARE(log.facts().unknownErrors.size(), 0); // now it is a known one
         QCOMPARE(log.facts().errors.size(), 1);
     }
 
@@ -290,7 +290,7 @@ private slots:
         QCOMPARE(facts->run.place, (FileLocation{file(u"wso2carbon.log.2016-09-20"_s), 1}));
         QCOMPARE(facts->domain.value, u"d"_s);
         QCOMPARE(facts->members.size(), 1);
-        QCOMPARE(facts->others.count, 0);
+        QCOMPARE(facts->unknownErrors.size(), 0);
     }
 
     void files_before_the_last_run_are_not_opened()
@@ -354,7 +354,7 @@ private slots:
         const Result<LogFacts> facts = readLog(logFilesOf(log.fileName()));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"4"_s);
-        QCOMPARE(facts->others.count, parts);
+        QCOMPARE(facts->unknownErrors.value(0).count, parts);
 #if !DAS_HAS_SANITIZER
         QCOMPARE_LT(peakMemory() - before, 16 * 1024);
 #endif

@@ -16,6 +16,8 @@ const QString kMembershipLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme");
 const QString kClusterManagerLogger = QStringLiteral(
     "org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl");
+const QString kIndexLogger =
+    QStringLiteral("org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator");
 const QString kSparkLogger =
     QStringLiteral("org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor");
 const QString kStartupFinalizerLogger =
@@ -101,6 +103,13 @@ void LogCluster::kill(const QString &node)
         logMembershipChange(otherNode, node, u"left"_s);
     if (m_coordinatorNodeIds.removeOne(node) && !reachableNodes.isEmpty())
         electCoordinator(reachableNodes.first());
+    if (m_activeReceiver != node)
+        return;
+    m_activeReceiver.clear();
+    for (const QString &otherNode : reachableNodes) {
+        if (m_plan.node(otherNode)->roles.testFlag(Role::Receiver))
+            logReceiverRole(otherNode);
+    }
 }
 
 void LogCluster::partitionNetwork(const QStringList &isolatedNodes)
@@ -125,6 +134,24 @@ void LogCluster::add(const QString &node, const QString &level, const QString &l
                      const QString &message)
 {
     m_logByNodeId[node] += logLine(nextTimestamp(), level, logger, message);
+}
+
+void LogCluster::logShardMapping(const QStringList &droppedIndexers)
+{
+    QStringList owners;
+    for (const NodePlan &indexer : m_plan.nodesWith(Role::Indexer)) {
+        const bool isMember =
+            m_runningNodes.contains(indexer.id) && !droppedIndexers.contains(indexer.id);
+        owners.append(u"index-%1=%2"_s.arg(
+            indexer.id,
+            isMember ? u"Member "_s + withHostInBrackets(addressOf(indexer.id)) : u"null"_s));
+    }
+    const QString time = nextTimestamp();
+    for (const QString &node : std::as_const(m_runningNodes))
+        m_logByNodeId[node] +=
+            logLine(time, u"INFO"_s, kIndexLogger,
+                    u"Indexing node left, current shard mapping: {0={%1}, 1={%1}}"_s.arg(
+                        owners.join(u", "_s)));
 }
 
 void LogCluster::replaceInLog(const QString &node, const QByteArray &oldText,
@@ -174,8 +201,8 @@ void LogCluster::electCoordinator(const QString &node)
 void LogCluster::logRoleStartup(const NodePlan &node)
 {
     const bool isIndexer = node.roles.testFlag(Role::Indexer);
-    add(node.id, u"INFO"_s,
-        u"org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator"_s,
+    add(node.id, u"INFO"_s, kIndexLogger, u"My Analytics Node ID: index-"_s + node.id);
+    add(node.id, u"INFO"_s, kIndexLogger,
         u"Indexing Initialized: CLUSTERED {} | Current Node Indexing: "_s +
             (isIndexer ? u"Yes"_s : u"No"_s));
     if (node.roles.testFlag(Role::Analyzer)) {
@@ -185,13 +212,17 @@ void LogCluster::logRoleStartup(const NodePlan &node)
             u"Started Spark CLIENT in the cluster pointing to MASTERS spark://%1:7077 with the "
             "application name : CarbonAnalytics and UI port : 4040"_s.arg(node.ip));
     }
-    if (node.roles.testFlag(Role::Receiver)) {
-        add(node.id, u"INFO"_s,
-            u"org.wso2.carbon.event.processor.manager.core.internal.HAManager"_s,
-            m_hasActiveReceiver ? u"Became CEP HA Passive Member"_s
-                                : u"Became CEP HA Active Member"_s);
-        m_hasActiveReceiver = true;
-    }
+    if (node.roles.testFlag(Role::Receiver))
+        logReceiverRole(node.id);
+}
+
+void LogCluster::logReceiverRole(const QString &node)
+{
+    if (m_activeReceiver.isEmpty())
+        m_activeReceiver = node;
+    add(node, u"INFO"_s, u"org.wso2.carbon.event.processor.manager.core.internal.HAManager"_s,
+        m_activeReceiver == node ? u"Became CEP HA Active Member"_s
+                                 : u"Became CEP HA Passive Member"_s);
 }
 
 QStringList LogCluster::runningNodesOnSameNetwork(const QString &node) const

@@ -8,6 +8,8 @@
 #include <QString>
 #include <QStringList>
 
+#include <chrono>
+
 namespace das::test {
 
 /// Formats one line of wso2carbon.log, including the final line break.
@@ -33,6 +35,11 @@ public:
     /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
+    /// Makes all running nodes log a mapping of two shards, each of which every indexer owns. The
+    /// indexers that are not running, and `droppedIndexers`, are not members of the group.
+    void logShardMapping(const QStringList &droppedIndexers = {});
+    /// Lets the clock of all nodes advance. Each line also advances it by a second.
+    void wait(std::chrono::seconds duration) { m_elapsedSeconds += int(duration.count()); }
     void replaceInLog(const QString &node, const QByteArray &oldText, const QByteArray &newText);
     void removeLog(const QString &node) { m_logByNodeId.remove(node); }
     void addToNetwork(const QString &node, int networkId) { m_networkIdByNode[node] = networkId; }
@@ -46,6 +53,7 @@ private:
     void logMembershipChange(const QString &loggingNode, const QString &node, const QString &event);
     void electCoordinator(const QString &node);
     void logRoleStartup(const NodePlan &node);
+    void logReceiverRole(const QString &node);
     QStringList runningNodesOnSameNetwork(const QString &node) const;
     QString addressOf(const QString &node) const;
 
@@ -55,7 +63,7 @@ private:
     QHash<QString, int> m_networkIdByNode;
     QStringList m_runningNodes;
     QStringList m_coordinatorNodeIds;
-    bool m_hasActiveReceiver = false;
+    QString m_activeReceiver;
     int m_elapsedSeconds = 0;
     int m_nodeStartCount = 0;
 };

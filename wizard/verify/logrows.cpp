@@ -73,7 +73,7 @@ QString saidBy(const NodeVerdict &verdict, bool isTrouble)
 {
     const auto worst = std::ranges::find_if_not(verdict.issues, isOpenMatter);
     if (!isTrouble || worst == verdict.issues.end())
-        return verdict.state;
+        return {};
     return worst->detail.isEmpty() ? worst->message : worst->detail;
 }
 

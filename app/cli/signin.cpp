@@ -1,0 +1,73 @@
+#include "cli/signin.h"
+
+#include "cli/commands.h"
+#include "cli/secretsource.h"
+#include "cluster/clusterinspector.h"
+#include "support/text.h"
+
+namespace das {
+
+CommandOption trustNewHostKeysOption()
+{
+    return {u"--new-keys"_s, OptionKind::Flag,
+            Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
+}
+
+CommandOption settingsOption()
+{
+    return {u"--settings"_s, OptionKind::Text,
+            Text::tr("Settings for the hosts, as in settings.yml of `das-setup ansible`"),
+            u"FILE"_s, Completion::file(u"yml"_s)};
+}
+
+QList<CommandOption> signInOptions()
+{
+    return {{u"--user"_s, OptionKind::Text,
+             Text::tr("The SSH user. Default: from the plan, or from your SSH configuration"),
+             u"NAME"_s, Completion::user()},
+            {u"--owner"_s, OptionKind::Text,
+             Text::tr("The user that owns the installation folders and runs the servers. Requires "
+                      "sudo. Default: the owner of each folder, who must be the SSH user unless "
+                      "that is root"),
+             u"NAME"_s, Completion::user()},
+            trustNewHostKeysOption(),
+            settingsOption(),
+            secretsOption()};
+}
+
+Result<SshAccess> sshAccessOf(const ClusterPlan &plan, const CommandContext &context)
+{
+    ClusterPlan overridden = plan;
+    if (const QString user = context.text(u"--user"_s); !user.isEmpty())
+        overridden.ssh.user = user;
+    if (const QString owner = context.text(u"--owner"_s); !owner.isEmpty())
+        overridden.ssh.owner = owner;
+    return readSshPassword(overridden, context).map([&overridden](const QString &password) {
+        SshAccess access = sshAccessOf(overridden);
+        access.password = password;
+        return access;
+    });
+}
+
+SignInQuestions signInQuestionsOf(const CommandContext &context)
+{
+    const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
+        for (const auto &[host, fingerprint] : keys)
+            context.printMessage(u"new key     %1  %2"_s.arg(host, fingerprint));
+        if (context.hasFlag(u"--new-keys"_s) ||
+            context.askYesNo(
+                Text::tr("%n unknown host keys. Trust them?", nullptr, int(keys.size()))))
+            return true;
+        context.printMessage(
+            Text::tr("nothing was changed; use --new-keys to trust unknown host keys"));
+        return false;
+    };
+    const auto askForPassword = [&context](PasswordKind kind, const QString &host) {
+        const QString question = kind == PasswordKind::Ssh ? Text::tr("Password for SSH on %1")
+                                                           : Text::tr("Password for sudo on %1");
+        return promptForPassword(question.arg(host), context).value_or(QString());
+    };
+    return {trustHostKeys, askForPassword};
+}
+
+} // namespace das

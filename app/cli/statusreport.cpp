@@ -1,0 +1,150 @@
+#include "cli/statusreport.h"
+
+#include "cli/commandcontext.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr int kStatusColumnWidth = 13;
+
+bool hasIssue(const NodeDiagnosis &node, QLatin1StringView id)
+{
+    return std::ranges::any_of(node.issues, [id](const Issue &issue) { return issue.id == id; });
+}
+
+QString fullMessageOf(const Issue &issue)
+{
+    return issue.detail.isEmpty() ? issue.message : u"%1: %2"_s.arg(issue.message, issue.detail);
+}
+
+/// Returns the details of a node, and the time of its log if the node was not asked.
+QStringList datedDetailsOf(const NodeDiagnosis &node)
+{
+    QStringList details = node.details;
+    if (node.state == ServerState::Unknown && node.observedAt.isValid() &&
+        !hasIssue(node, "node.unreachable"_L1))
+        details.append(
+            Text::tr("the log ends at %1").arg(node.observedAt.toString(u"yyyy-MM-dd HH:mm:ss"_s)));
+    return details;
+}
+
+QStringList missingNodesOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+{
+    QStringList missing;
+    for (const NodeDiagnosis &other : cluster.nodes) {
+        if (other.node != node.node && !node.members.contains(other.node))
+            missing.append(other.node);
+    }
+    return missing;
+}
+
+QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
+{
+    object.insert(u"message"_s, fullMessageOf(issue));
+    object.insert(u"file"_s, issue.place.file);
+    object.insert(u"line"_s, issue.place.line);
+    object.insert(u"count"_s, issue.count);
+    return object;
+}
+
+} // namespace
+
+QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount)
+{
+    QStringList details = datedDetailsOf(node);
+    if (!node.members.isEmpty())
+        details.prepend(
+            Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
+    QString line = serverStateName(node.state).leftJustified(kStatusColumnWidth) + node.node;
+    if (!details.isEmpty())
+        line += u"  "_s + details.join(u", "_s);
+    QStringList lines{line};
+    for (const Issue &issue : node.issues)
+        lines += issueLinesOf(issue);
+    return lines;
+}
+
+QStringList issueLinesOf(const Issue &issue)
+{
+    const QString indent(kStatusColumnWidth, u' ');
+    QString summary =
+        QString(u"  "_s + severityName(issue.severity)).leftJustified(kStatusColumnWidth) +
+        u"%1 [%2]"_s.arg(issue.message, issue.id);
+    if (issue.count > 1)
+        summary += Text::tr(" (%n times)", nullptr, issue.count);
+    QStringList lines{summary};
+    const QString place = issue.place.line > 0 ? issue.place.text() : QString();
+    for (const QString &text : {issue.detail, place, issue.fix.label}) {
+        if (!text.isEmpty())
+            lines.append(indent + text);
+    }
+    return lines;
+}
+
+QJsonObject statusObjectOf(const NodeDiagnosis &node)
+{
+    QJsonArray issues;
+    for (const Issue &issue : node.issues)
+        issues.append(withLogLocation(issueToJson(issue), issue));
+    // The time of a copied log has no time zone.
+    const QString time = node.observedAt.toString(Qt::ISODate);
+    return {{u"node"_s, node.node},
+            {u"state"_s, serverStateName(node.state)},
+            {u"observedAt"_s, time.isEmpty() ? QJsonValue() : QJsonValue(time)},
+            {u"members"_s, QJsonArray::fromStringList(node.members)},
+            {u"issues"_s, issues}};
+}
+
+bool failsVerification(const NodeDiagnosis &node)
+{
+    return node.hasError() || hasIssue(node, "log.missing"_L1) || hasIssue(node, "log.empty"_L1) ||
+           hasIssue(node, "start.unfinished"_L1);
+}
+
+QString verifyLineOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+{
+    QString result = hasIssue(node, "log.cut"_L1) ? u"unknown"_s : u"ok"_s;
+    if (failsVerification(node))
+        result = u"failed"_s;
+    QString peers =
+        Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);
+    if (const QStringList missing = missingNodesOf(node, cluster); !missing.isEmpty())
+        peers += Text::tr(", not seen: %1").arg(missing.join(u", "_s));
+    return u"%1  %2  %3  %4"_s.arg(result, node.node, peers, datedDetailsOf(node).join(u", "_s));
+}
+
+QString verifyLineOf(const Issue &issue, const QString &node)
+{
+    QString line = u"%1  %2  %3  "_s.arg(severityName(issue.severity), issue.id, node);
+    if (issue.place.line > 0)
+        line += issue.place.text() + u"  "_s;
+    line += fullMessageOf(issue) + u". "_s + issue.fix.label;
+    if (issue.count > 1)
+        line += Text::tr(" (%n times)", nullptr, issue.count);
+    return line;
+}
+
+QJsonObject verifyObjectOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+{
+    QJsonArray errors;
+    QJsonArray warnings;
+    for (const Issue &issue : node.issues) {
+        const QJsonObject object{{u"id"_s, issue.id},
+                                 {u"severity"_s, severityName(issue.severity)},
+                                 {u"fix"_s, issue.fix.label}};
+        (issue.severity == Severity::Error ? errors : warnings)
+            .append(withLogLocation(object, issue));
+    }
+    return {{u"node"_s, node.node},
+            {u"state"_s, datedDetailsOf(node).join(u", "_s)},
+            {u"members"_s, QJsonArray::fromStringList(node.members)},
+            {u"missing"_s, QJsonArray::fromStringList(missingNodesOf(node, cluster))},
+            {u"errors"_s, errors},
+            {u"warnings"_s, warnings}};
+}
+
+} // namespace das

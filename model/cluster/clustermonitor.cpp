@@ -1,0 +1,48 @@
+#include "cluster/clustermonitor.h"
+
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+/// Returns `work` with the folders on this computer as installation folders, if they are inspected.
+ClusterWork withInspectedFolders(ClusterWork work, const HostSettings &settings)
+{
+    if (settings.areOnThisComputer) {
+        for (NodePlan &node : work.plan.nodes)
+            node.home = node.folderOnThisComputer();
+    }
+    return work;
+}
+
+} // namespace
+
+bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
+{
+    QSet<QString> folders;
+    for (const NodePlan &node : plan.nodes)
+        folders.insert(QFileInfo(node.folderOnThisComputer()).canonicalFilePath());
+    // Nodes that share a path are on different hosts, even if this computer is one of them.
+    return access == SshAccess() && !folders.contains(QString()) &&
+           folders.size() == plan.nodes.size();
+}
+
+ClusterMonitor::ClusterMonitor(ClusterWork work, MonitorOptions options)
+    : m_work(withInspectedFolders(std::move(work), options.settings)),
+      m_options(std::move(options)),
+      m_ssh(m_options.access, m_options.signIn),
+      m_inspector(m_work, m_options.settings, m_ssh, m_options.isCancelled)
+{
+}
+
+ClusterDiagnosis ClusterMonitor::refresh()
+{
+    QStringList nodes;
+    for (const NodePlan &node : std::as_const(m_work.plan.nodes))
+        nodes.append(node.id);
+    m_state.nodes = m_inspector.observe(nodes);
+    return diagnose(*m_work.profile, m_work.plan, m_state);
+}
+
+} // namespace das

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "cluster/clusterinspector.h"
+#include "cluster/diagnosis.h"
+
+namespace das {
+
+struct MonitorOptions {
+    SshAccess access = {};
+    HostSettings settings = {}; ///< See areNodesOnThisComputer() for `areOnThisComputer`.
+    SignInQuestions signIn = {};
+    CancelCheck isCancelled = [] { return false; };
+};
+
+/// Returns true if the nodes are inspected directly rather than over SSH: `access` has no settings,
+/// and each node has an installation folder of its own on this computer.
+bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
+
+/// Observes a cluster again and again. It keeps its SSH connections, and each refresh reads only
+/// the part of each log that is new. Use a monitor from one thread only; its functions block.
+class ClusterMonitor {
+public:
+    ClusterMonitor(ClusterWork work, MonitorOptions options);
+    Q_DISABLE_COPY_MOVE(ClusterMonitor)
+    ~ClusterMonitor() = default;
+
+    /// Asks all nodes for their state. A node that cannot be asked has an issue that says why.
+    ClusterDiagnosis refresh();
+
+    const ClusterWork &work() const { return m_work; }
+    /// Returns the state that the last refresh has observed.
+    const ClusterState &state() const { return m_state; }
+    /// Returns the inspector, which runs other commands of node.sh over the same connections.
+    ClusterInspector &inspector() { return m_inspector; }
+
+private:
+    ClusterWork m_work;
+    MonitorOptions m_options;
+    SshSession m_ssh;
+    ClusterInspector m_inspector;
+    ClusterState m_state;
+};
+
+} // namespace das

@@ -1,0 +1,217 @@
+#include "cluster/diagnosis.h"
+
+#include "cluster/hostchecks.h"
+#include "support/text.h"
+#include "verify/clusterverdict.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The times of files and of log lines are rounded to seconds.
+constexpr qint64 kAgeToleranceSeconds = 5;
+/// A new process writes its first line within this time (facts: logs, start).
+constexpr qint64 kFirstLineSeconds = 600;
+
+bool isObserved(const NodeState &state)
+{
+    return state.observedAt.isValid() && !state.failure;
+}
+
+/// Returns true if the last run in the log is not that of the running process.
+bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
+{
+    const qint64 oldestOwnAge = state.serverAge + kAgeToleranceSeconds;
+    if (!log.any.isKnown() || state.logAge > oldestOwnAge)
+        return true;
+    // A new process can log a few lines before the one that begins its run.
+    const qint64 runAge =
+        state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.any.time);
+    return state.serverAge < kFirstLineSeconds && runAge > oldestOwnAge &&
+           state.openPorts.value_or(QList<int>()).isEmpty();
+}
+
+/// Returns the facts that may be used for the node. Those of an earlier process are left out.
+Result<LogFacts> currentLogOf(const NodeState &state)
+{
+    if (state.failure)
+        return fail(state.failure->cause);
+    if (!state.isRunning() || !state.log || !isLogOfEarlierRun(state, *state.log))
+        return state.log;
+    if (state.serverAge < kFirstLineSeconds)
+        return LogFacts();
+    return fail(Text::tr("the running server has written nothing to wso2carbon.log"));
+}
+
+ServerState serverStateOf(const NodeState &state, const Result<LogFacts> &log)
+{
+    if (state.failure)
+        return state.failure->isUnreachable ? ServerState::Unreachable : ServerState::Unknown;
+    if (!state.observedAt.isValid())
+        return ServerState::Unknown;
+    if (!state.isRunning())
+        return ServerState::Stopped;
+    const bool isStarting =
+        log && (!log->any.isKnown() || (log->run.isKnown() && !log->started.isKnown()));
+    return isStarting ? ServerState::Starting : ServerState::Running;
+}
+
+/// Adds what the log shows of the roles of a server that is not down.
+void describeRoles(const LogFacts &log, NodeDiagnosis &node)
+{
+    const auto add = [&node](const LogFact &fact, const QString &text) {
+        node.details.append(text.arg(fact.time.left(kLogTimeLength)));
+    };
+    if (log.started.isKnown())
+        node.details.append(Text::tr("started in %1 s").arg(log.started.value));
+    if (log.coordinator.isKnown())
+        node.details.append(Text::tr("coordinator"));
+    if (log.haRole.isKnown()) {
+        const bool isActive = storesEvents(log);
+        node.receiverDuty = isActive ? Duty::Active : Duty::Standby;
+        add(log.haRole, isActive ? Text::tr("active receiver since %1")
+                                 : Text::tr("standby receiver since %1"));
+    }
+    if (log.sparkClient.isKnown()) {
+        node.sparkDuty = Duty::Active;
+        add(log.sparkClient, Text::tr("Spark leader since %1"));
+    } else if (log.sparkMaster.isKnown()) {
+        node.sparkDuty = Duty::Standby;
+        add(log.sparkMaster, Text::tr("standby Spark master since %1"));
+    }
+    const auto shardCount = std::ranges::count_if(log.shards, [&log](const auto &owners) {
+        return std::ranges::any_of(owners, [&log](const ShardOwner &owner) {
+            return owner.indexId == log.indexId.value && !owner.address.isEmpty();
+        });
+    });
+    if (shardCount > 0)
+        node.details.append(Text::tr("%1 of %2 index shards as of %3")
+                                .arg(shardCount)
+                                .arg(log.shards.size())
+                                .arg(log.shardMapping.time.left(kLogTimeLength)));
+}
+
+QDateTime timeOfLastLine(const Result<LogFacts> &log)
+{
+    return log ? QDateTime::fromString(log->last.time.left(kLogTimeLength), Qt::ISODate)
+               : QDateTime();
+}
+
+NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &plan,
+                           const NodeState &state, const Result<LogFacts> &log,
+                           const NodeVerdict &verdict)
+{
+    NodeDiagnosis node{.node = state.node,
+                       .state = serverStateOf(state, log),
+                       .observedAt =
+                           state.observedAt.isValid() ? state.observedAt : timeOfLastLine(log),
+                       .members = verdict.members,
+                       .issues = verdict.issues};
+    if (state.failure) {
+        node.issues.removeIf([](const Issue &issue) { return issue.id == "log.missing"_L1; });
+        node.issues.prepend({.id = u"node.unreachable"_s,
+                             .message = state.failure->cause,
+                             .fix = {state.failure->remedy}});
+    } else if (isObserved(state) && !state.isInstalled) {
+        node.issues = {
+            {.id = u"node.not-installed"_s,
+             .message =
+                 Text::tr("%1 does not contain the product").arg(plan.node(state.node)->home),
+             .fix = {Text::tr("Deploy the plan")}}};
+    } else if (isObserved(state)) {
+        node.issues +=
+            checkHostObservations(profile, plan, state, node.state, log.value_or(LogFacts()));
+    }
+    if (log && !verdict.isDown)
+        describeRoles(*log, node);
+    std::ranges::stable_sort(node.issues, std::greater{}, &Issue::severity);
+    return node;
+}
+
+int countIssues(const QList<NodeDiagnosis> &nodes, Severity severity)
+{
+    int count = 0;
+    for (const NodeDiagnosis &node : nodes)
+        count += int(std::ranges::count(node.issues, severity, &Issue::severity));
+    return count;
+}
+
+QString runningNodesSentence(const QList<NodeDiagnosis> &nodes)
+{
+    const int count = int(nodes.size());
+    const auto countOf = [&nodes](ServerState state) {
+        return int(std::ranges::count(nodes, state, &NodeDiagnosis::state));
+    };
+    const int running = countOf(ServerState::Running);
+    if (countOf(ServerState::Unknown) + countOf(ServerState::Unreachable) == count)
+        return Text::tr("It is unknown whether the nodes are running.");
+    if (running == count)
+        return count == 2 ? Text::tr("Both nodes are running.")
+                          : Text::tr("All %n nodes are running.", nullptr, count);
+    if (countOf(ServerState::Stopped) == count)
+        return Text::tr("No node is running.");
+    return Text::tr("%n of %1 nodes are running.", nullptr, running).arg(count);
+}
+
+} // namespace
+
+QString serverStateName(ServerState state)
+{
+    static const QStringList names{u"unknown"_s, u"unreachable"_s, u"stopped"_s, u"starting"_s,
+                                   u"running"_s};
+    return names[qsizetype(state)];
+}
+
+bool NodeDiagnosis::hasError() const
+{
+    return std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end();
+}
+
+const NodeDiagnosis *ClusterDiagnosis::find(const QString &node) const
+{
+    const auto found = std::ranges::find(nodes, node, &NodeDiagnosis::node);
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+bool ClusterDiagnosis::isWorking() const
+{
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, &NodeDiagnosis::isWorking);
+}
+
+QString ClusterDiagnosis::summary() const
+{
+    QStringList sentences{runningNodesSentence(nodes)};
+    if (const int errors = countIssues(nodes, Severity::Error); errors > 0)
+        sentences.append(Text::tr("There are %n errors.", nullptr, errors));
+    else if (const int warnings = countIssues(nodes, Severity::Warning); warnings > 0)
+        sentences.append(Text::tr("There are %n warnings.", nullptr, warnings));
+    return sentences.join(u' ');
+}
+
+ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan,
+                          const ClusterState &state)
+{
+    QList<NodeState> states;
+    QList<Result<LogFacts>> logs;
+    ProcessObservations processes;
+    for (const NodePlan &node : plan.nodes) {
+        const NodeState *found = state.find(node.id);
+        const NodeState &nodeState = states.emplaceBack(
+            found != nullptr
+                ? *found
+                : NodeState{.node = node.id, .log = fail(Text::tr("the node was not asked"))});
+        logs.append(currentLogOf(nodeState));
+        processes.emplaceBack();
+        if (isObserved(nodeState))
+            processes.last() = {nodeState.isRunning(), nodeState.logAge, nodeState.indexId};
+    }
+    const QList<NodeVerdict> verdicts = judgeCluster(profile, plan, logs, processes);
+    ClusterDiagnosis diagnosis;
+    for (qsizetype i = 0; i < states.size(); ++i)
+        diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], verdicts[i]));
+    return diagnosis;
+}
+
+} // namespace das

@@ -1,0 +1,129 @@
+#include "cluster/hostchecks.h"
+
+#include "profile/ports.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qint64 kFullDiskMegabytes = 100;
+constexpr qint64 kLowDiskMegabytes = 2048;
+
+/// Returns true for the ports without which users, publishers or other nodes cannot reach a node.
+bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
+{
+    return port.id == "https"_L1 || port.peerKind == "clients"_L1 ||
+           (port.id == "hazelcast"_L1 && !isStandalone(plan));
+}
+
+/// A node that was set up by hand can use other ports than the plan computes. The log of its start
+/// names them; without that log, a closed port is only a warning.
+void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPorts,
+                    const LogFacts &log, QList<Issue> &issues)
+{
+    QStringList closed;
+    for (const EffectivePort &port : ports) {
+        if (const int number = log.ports.value(port.id, port.number); !openPorts.contains(number))
+            closed.append(u"%1 (%2)"_s.arg(QString::number(number), port.description));
+    }
+    if (closed.isEmpty())
+        return;
+    const bool isCertain = log.run.isKnown() || closed.size() == ports.size();
+    issues.append({.id = u"port.closed"_s,
+                   .severity = isCertain ? Severity::Error : Severity::Warning,
+                   .message = Text::tr("The server runs, but does not listen on these ports: %1")
+                                  .arg(closed.join(u", "_s)),
+                   .fix = {Text::tr("Find errors in the log, then restart the server")}});
+}
+
+/// One executor ends whenever another analyzer takes over. A worker replaces a failed executor at
+/// once, so a fault shows as several (facts: spark, executors).
+void checkExecutors(const QList<EndedExecutor> &executors, QList<Issue> &issues)
+{
+    constexpr qsizetype kRepeatedEnds = 2;
+    if (executors.size() < kRepeatedEnds)
+        return;
+    const auto shown = std::ranges::max_element(
+        executors, {}, [](const EndedExecutor &executor) { return !executor.cause.isEmpty(); });
+    const bool lacksTruststore = shown->cause.contains("Password verification failed"_L1) ||
+                                 shown->cause.contains("Keystore was tampered with"_L1);
+    issues.append({.id = u"spark.executors"_s,
+                   .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
+                   .detail = shown->cause,
+                   .fix = {lacksTruststore
+                               ? Text::tr("Deploy the plan again, which links the other analyzers' "
+                                          "installation folders to this one")
+                               : Text::tr("Read the executor's log")},
+                   .place = {shown->logFile, 1},
+                   .count = int(executors.size())});
+}
+
+void checkFreeSpace(qint64 megabytes, QList<Issue> &issues)
+{
+    if (megabytes < kLowDiskMegabytes)
+        issues.append(
+            {.id = u"host.disk"_s,
+             .severity = megabytes < kFullDiskMegabytes ? Severity::Error : Severity::Warning,
+             .message = Text::tr("The disk has only %1 MB free").arg(megabytes),
+             .fix = {Text::tr("Free at least 2 GB for logs, indexes and Spark")}});
+}
+
+void checkCertificate(const QDateTime &expiryTime, const QDateTime &now, QList<Issue> &issues)
+{
+    if (expiryTime > now.addDays(kExpiryWarningDays))
+        return;
+    const QString message = expiryTime <= now ? Text::tr("The server's certificate expired on %1")
+                                              : Text::tr("The server's certificate expires on %1");
+    issues.append({.id = u"host.certificate"_s,
+                   .severity = Severity::Warning,
+                   .message = message.arg(expiryTime.date().toString(Qt::ISODate)),
+                   .fix = {Text::tr("Renew the certificate with the same key, as described in "
+                                    "section 8 of RUNBOOK.md")}});
+}
+
+void checkEditedFiles(const NodeState &state, QList<Issue> &issues)
+{
+    QMap<QString, QString> deployedHashes;
+    for (const AppliedBackup &backup : state.history.backups) {
+        for (const SavedFile &file : backup.files)
+            deployedHashes.insert(file.path, file.after);
+    }
+    QStringList edited;
+    for (const auto &[path, hash] : deployedHashes.asKeyValueRange()) {
+        if (state.fileHashes.value(path, hash) != hash)
+            edited.append(path);
+    }
+    if (!edited.isEmpty())
+        issues.append({.id = u"files.edited"_s,
+                       .severity = Severity::Warning,
+                       .message = Text::tr("These files have changed since the last deployment: %1")
+                                      .arg(edited.join(u", "_s)),
+                       .fix = {Text::tr("If the changes are intended, make sure that the plan "
+                                        "agrees with them")}});
+}
+
+} // namespace
+
+QList<Issue> checkHostObservations(const ProductProfile &profile, const ClusterPlan &plan,
+                                   const NodeState &state, ServerState serverState,
+                                   const LogFacts &log)
+{
+    QList<Issue> issues;
+    if (serverState == ServerState::Running && state.openPorts) {
+        QList<EffectivePort> ports = effectivePorts(profile, plan, *plan.node(state.node));
+        ports.removeIf([&plan](const EffectivePort &port) { return !isEssentialPort(port, plan); });
+        checkOpenPorts(ports, *state.openPorts, log, issues);
+    }
+    checkExecutors(state.endedExecutors, issues);
+    if (state.freeMegabytes)
+        checkFreeSpace(*state.freeMegabytes, issues);
+    if (state.certificate)
+        checkCertificate(state.certificate->expiryTime, state.observedAt, issues);
+    checkEditedFiles(state, issues);
+    return issues;
+}
+
+} // namespace das

@@ -1,0 +1,36 @@
+#include "cluster/remotelog.h"
+
+namespace das {
+
+QStringList RemoteLog::nextArguments() const
+{
+    static const QString texts = factSearchTexts().join(u'\n');
+    return {u"--observe"_s, m_cursor, u"--log-texts"_s, texts};
+}
+
+void RemoteLog::read(const QList<PorcelainLine> &lines)
+{
+    if (porcelainValues(lines, "log_continues"_L1).value(0) != "yes"_L1)
+        *this = {};
+    qint64 linesBeforePart = m_log.lineCount();
+    bool isLineOpen = false;
+    for (const auto &[key, value] : lines) {
+        if (key == "log_text"_L1) {
+            // The last line of a file gets no line break, because it may be incomplete.
+            m_log.feed((isLineOpen ? "\n" : "") + value.toUtf8());
+        } else if (key == "log_fact"_L1) {
+            m_log.skipToLine(linesBeforePart + value.section(u':', 0, 0).toLongLong());
+            m_log.feed(value.section(u':', 1).toUtf8() + '\n');
+        } else if (key == "log_skipped"_L1) {
+            m_log.skipToLine(linesBeforePart + value.toLongLong() + 1);
+        } else if (key == "log_file"_L1) {
+            m_log.beginFile(value);
+            linesBeforePart = 0;
+        } else if (key == "log_cursor"_L1) {
+            m_cursor = value;
+        }
+        isLineOpen = key == "log_text"_L1;
+    }
+}
+
+} // namespace das

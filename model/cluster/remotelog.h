@@ -1,0 +1,24 @@
+#pragma once
+
+#include "cluster/nodehistory.h"
+#include "verify/nodelog.h"
+
+namespace das {
+
+/// Follows the log of one node through repeated calls of `node.sh status --observe`. Each call
+/// sends only what was added since the previous one, also if the log was rotated in between.
+class RemoteLog {
+public:
+    /// Returns the options for the next call of `node.sh status`.
+    QStringList nextArguments() const;
+    /// Reads the complete output of that call.
+    void read(const QList<PorcelainLine> &lines);
+    /// Returns the facts of the last run in the log. None is known if the node has no log.
+    LogFacts facts() const { return m_log.facts(); }
+
+private:
+    NodeLog m_log;
+    QString m_cursor = u"-"_s;
+};
+
+} // namespace das

@@ -1,0 +1,171 @@
+#include "verify/loggederror.h"
+
+#include "support/text.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <chrono>
+
+namespace das {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr qsizetype kMaxUnknownErrors = 20;
+constexpr qsizetype kMaxQuoteLength = 400;  ///< Long enough for the reason at the end of a line.
+constexpr qsizetype kMaxBeforeLength = 160; ///< The part of a message that precedes its cause.
+/// Occurrences that follow each other within this time belong to one burst.
+constexpr std::chrono::seconds kBurstPause = 20s;
+/// Receivers deploy their event stores within this time after the start (facts: logs, lost events).
+constexpr std::chrono::seconds kArtifactDelay = 30s;
+
+/// Returns `text` as one line of limited length, with its passwords masked.
+QString quoted(QString text)
+{
+    static const QRegularExpression password(
+        u"(password[\"']?\\s*[=:]\\s*)(?!(?:YES|NO)\\))(?:\"[^\"]*\"?|'[^']*'?|[^\\s&;]+)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression account(u"://[^/\\s]*@"_s);
+    text.replace(password, u"\\1***"_s).replace(account, u"://***@"_s);
+    text.truncate(kMaxQuoteLength);
+    std::ranges::replace_if(
+        text, [](QChar c) { return c.category() == QChar::Other_Control; }, u' ');
+    return text;
+}
+
+/// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
+/// result is empty if the event's message already contains that reason.
+QString causeOf(const LogEvent &event)
+{
+    static const QRegularExpression exception(
+        u"^(?:Caused by: )?(?:[\\w$]+\\.)+(\\w*(?:Exception|Error)\\b(?:: )?(.*))$"_s,
+        QRegularExpression::MultilineOption);
+    QRegularExpressionMatch last;
+    for (const QRegularExpressionMatch &match : exception.globalMatch(event.more))
+        last = match;
+    const QString reason = last.captured(2);
+    if (!last.hasMatch() || (!reason.isEmpty() && event.message.contains(reason)))
+        return {};
+    return quoted(last.captured(1));
+}
+
+/// Returns the class, the message and the exception's type, without the words that have digits.
+QString signatureOf(const LogEvent &event)
+{
+    static const QRegularExpression wordWithDigit(uR"([\w-]*\d[\w-]*)"_s);
+    const QString exception = event.more.section(u'\n', 0, 0).section(u':', 0, 0);
+    return event.logger + u' ' + event.message.left(kMaxQuoteLength).remove(wordWithDigit) + u' ' +
+           exception.left(kMaxBeforeLength).remove(wordWithDigit);
+}
+
+/// Returns for how long an error must be absent before it counts as ended. An error that recurs
+/// regularly, such as that of a nightly script, must have missed its turn.
+std::chrono::seconds requiredAbsence(const LoggedError &error)
+{
+    constexpr int kMissedTurns = 3;
+    const bool isOutage = error.kind() == ErrorKind::Outage;
+    if (error.interval == 0)
+        return isOutage ? 2min : 30min;
+    return std::clamp<std::chrono::seconds>(std::chrono::seconds(kMissedTurns * error.interval),
+                                            isOutage ? 2min : 10min, 26h);
+}
+
+/// A person who mistypes a password twice must not make the cluster fail.
+bool isRepeated(const LoggedError &error)
+{
+    constexpr int kRepeatedCount = 3;
+    return error.count >= kRepeatedCount || (error.known == nullptr && error.interval > 0);
+}
+
+bool isContinuing(const LoggedError &error, const RunTimes &times)
+{
+    const qint64 last = secondsOfLogTime(error.last.time);
+    const auto isLoggedBeforeStartPlus = [&](std::chrono::seconds delay) {
+        return !times.started || last <= *times.started + delay.count();
+    };
+    const bool isRecent = times.now - last <= requiredAbsence(error).count();
+    switch (error.kind()) {
+    case ErrorKind::Fault:
+        return isRecent || isLoggedBeforeStartPlus(0s);
+    case ErrorKind::Permanent:
+        return true;
+    case ErrorKind::Traffic:
+        return isRecent && !isLoggedBeforeStartPlus(kArtifactDelay);
+    case ErrorKind::Sporadic:
+        return isRecent && isRepeated(error) && !isLoggedBeforeStartPlus(0s);
+    case ErrorKind::Outage:
+        break;
+    }
+    return isRecent;
+}
+
+QString detailOf(const LoggedError &error)
+{
+    const QString first = error.firstTime.left(kLogTimeLength);
+    const QString last = error.last.time.left(kLogTimeLength);
+    if (last.isEmpty())
+        return u"\"%1\""_s.arg(error.text());
+    if (first == last)
+        return Text::tr("\"%1\", logged at %2").arg(error.text(), last);
+    return Text::tr("\"%1\", logged first at %2 and last at %3").arg(error.text(), first, last);
+}
+
+} // namespace
+
+QString LoggedError::text() const
+{
+    const QString message = quoted(last.message);
+    const QString cause = causeOf(last);
+    if (cause.isEmpty())
+        return message;
+    // OSGi describes a whole component in its message, so the cause has to come first then.
+    return message.size() <= kMaxBeforeLength
+               ? QString(message + u" Caused by: "_s + cause).trimmed()
+               : cause + u": "_s + message.first(kMaxBeforeLength) + u"..."_s;
+}
+
+void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event)
+{
+    const QString signature = known == nullptr ? signatureOf(event) : QString();
+    auto entry = std::ranges::find_if(errors, [&](const LoggedError &error) {
+        return error.known == known && error.signature == signature;
+    });
+    if (entry == errors.end()) {
+        if (known == nullptr && errors.size() >= kMaxUnknownErrors)
+            errors.erase(std::ranges::min_element(
+                errors, {}, [](const LoggedError &error) { return error.last.time; }));
+        errors.append({known, signature, 0, event.place, event.time, event});
+        entry = std::prev(errors.end());
+    }
+    const qint64 pause = secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
+    if (pause > kBurstPause.count())
+        entry->interval = pause;
+    ++entry->count;
+    entry->last = event;
+}
+
+Issue issueOf(const LoggedError &error, const RunTimes &times)
+{
+    Issue issue{.id = u"log.errors"_s,
+                .message = Text::tr("The log has an error that DAS Setup does not know"),
+                .detail = detailOf(error),
+                .fix = {Text::tr("Read the log from this line")},
+                .place = error.place,
+                .count = error.count};
+    if (error.known != nullptr) {
+        issue.id = error.known->id;
+        issue.severity = error.known->severity;
+        issue.message = error.known->translatedMeaning();
+        issue.fix = {error.known->translatedFix()};
+    }
+    if (issue.severity == Severity::Error && !isContinuing(error, times)) {
+        issue.severity = Severity::Warning;
+        if (error.known != nullptr)
+            issue.message = Text::tr("Earlier: %1").arg(issue.message);
+    }
+    return issue;
+}
+
+} // namespace das

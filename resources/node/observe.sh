@@ -1,0 +1,125 @@
+# The part of "status" that the option --observe adds: the evidence from which DAS Setup diagnoses a node. These functions run as the
+# owner of the installation folder. model/cluster/clusterstate.cpp and remotelog.cpp read their output.
+
+# The newest part of a log is sent completely. Of the part before it, only the lines with one of the --log-texts are sent.
+recent_log_bytes=4194304
+max_log_bytes=2147483648
+max_fact_lines=20000
+
+# Prints "INODE SIZE TIME PATH" for the log and then for its rotated files, newest first (facts: logs, file).
+list_logs() {
+    stat -L -c '%i %s %Y %n' -- "$log_file" 2>/dev/null || return 0
+    set -- "$log_file".[0-9]*
+    [ ! -e "$1" ] || stat -L -c '%i %s %Y %n' -- "$@" | grep '[0-9]$' | sort -k 3,3nr -k 4r
+}
+
+# Sets `unread_logs` to lines "FROM RECENT SIZE PATH", oldest first. FROM is the first unread byte, and the complete part begins at
+# the byte RECENT. The list goes back to the cursor of --observe, or else to the start of the server's run.
+find_unread_logs() { # LIST
+    unread_logs='' unread_bytes=0 is_continued=no
+    while read -r inode size _ file; do
+        from=0
+        if [ "$inode" = "${log_cursor%:*}" ] && [ "$size" -ge "${log_cursor#*:}" ]; then
+            from=${log_cursor#*:} is_continued=yes
+        fi
+        unread_bytes=$((unread_bytes + size - from))
+        recent=$((from + unread_bytes - recent_log_bytes))
+        unread_logs="$from $((recent < from ? from : recent > size ? size : recent)) $size $file$newline$unread_logs"
+        if [ "$is_continued" = yes ] || [ "$unread_bytes" -gt "$max_log_bytes" ] || grep -q -a -F 'Starting WSO2 Carbon...' "$file"; then
+            break
+        fi
+    done <<LOGS
+$1
+LOGS
+}
+
+print_bytes() { # FILE FROM TO
+    tail -c "+$(($2 + 1))" -- "$1" 2>/dev/null | head -c "$(($3 - $2))"
+}
+
+print_log_part() { # FROM RECENT SIZE PATH
+    if [ "$2" -gt "$1" ]; then
+        print_bytes "$4" "$1" "$2" | grep -a -n -F -e "$log_texts" | tail -n "$max_fact_lines" | sed 's/^/log_fact=/'
+        report log_skipped "$(print_bytes "$4" "$1" "$2" | wc -l)"
+    fi
+    # The added line break ends the last line, which the server may still be writing. DAS Setup removes it again.
+    [ "$3" = "$2" ] || { print_bytes "$4" "$2" "$3" && echo; } | sed 's/^/log_text=/'
+}
+
+print_unread_log() {
+    logs=$(list_logs)
+    [ -n "$logs" ] && [ -r "$log_file" ] || return 0
+    find_unread_logs "$logs"
+    report log_continues "$is_continued"
+    while read -r from recent size file; do
+        [ -n "$file" ] || continue
+        [ "$is_continued" = yes ] || report log_file "$file"
+        is_continued=no
+        print_log_part "$from" "$recent" "$size" "$file" </dev/null
+    done <<UNREAD
+$unread_logs
+UNREAD
+    read -r inode size changed_at _ <<NEWEST
+$logs
+NEWEST
+    report log_cursor "$inode:$size"
+    report log_age "$((now - changed_at))"
+}
+
+# Prints the ports on which the process listens, in hexadecimal. Prints nothing if its open files cannot be read.
+print_open_ports() { # PROCESS
+    # shellcheck disable=SC2012 # Not every find has -lname.
+    { ls -l "/proc/$1/fd" && cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6"; } 2>/dev/null | awk '
+        / -> / { is_readable = 1; own[$NF] }
+        $4 == "0A" && ("socket:[" $10 "]") in own { sub(".*:", "", $2); ports = ports " " $2 }
+        END { if (is_readable) print "ports=" ports }'
+}
+
+# Reports Spark's executors that have ended in the last ten minutes. Each has a folder in work/, and logs only there
+# (facts: spark, executors).
+print_ended_executors() {
+    set -- "$server_home"/work/app-*
+    shift "$(($# - 1))"
+    [ -d "$1" ] || return 0
+    running_folders=$(grep -l -s CoarseGrainedExecutorBackend /proc/[0-9]*/cmdline | while read -r path; do readlink "${path%/*}/cwd"; done)
+    find "$1" -name stderr -mmin -10 -newer "$server_home/wso2carbon.pid" | while IFS= read -r path; do
+        case $running_folders$newline in
+        *"/${1##*/}/$(basename -- "${path%/*}")$newline"*) ;;
+        *) report ended_executor "$path	$(tail -n 200 -- "$path" | grep -a -E '^(Caused by: |Exception in thread )' | tail -n 1)" ;;
+        esac
+    done
+}
+
+# Prints the alias and the location of the server's key, each on a line, as carbon.xml names them outside of comments.
+print_keystore_settings() {
+    awk 'BEGIN { RS = "<"; FS = ">" }
+        /^!--/ { is_comment = 1 }
+        is_comment { is_comment = !/-->/; next }
+        $1 == "KeyStore" { is_inside = 1 }
+        is_inside { gsub(/^[ \t\r\n]+|[ \t\r\n]+$/, "", $2); values[$1] = $2 }
+        $1 == "/KeyStore" { print values["KeyAlias"]; print values["Location"]; exit }' "$home/$configuration/carbon.xml" 2>/dev/null
+}
+
+print_server_certificate() {
+    { read -r key_alias && read -r keystore; } <<SETTINGS || return 0
+$(print_keystore_settings)
+SETTINGS
+    # shellcheck disable=SC2016 # The product expands this variable.
+    keystore=${keystore#'${carbon.home}/'}
+    [ "${keystore#/}" != "$keystore" ] || keystore=$server_home/$keystore
+    report key_alias "$key_alias"
+    report certificates "$(print_certificates "$keystore")"
+}
+
+print_observations() {
+    now=$(date +%s)
+    report free_megabytes "$(print_free_megabytes "$server_home")"
+    print_server_certificate
+    server=$(server_process)
+    if [ -n "$server" ]; then
+        report server_age "$((now - $(stat -c %Y -- "$server_home/wso2carbon.pid")))"
+        print_open_ports "$server"
+        print_ended_executors
+    fi
+    print_unread_log
+}

@@ -1,0 +1,306 @@
+#include "cli/cli.h"
+#include "cluster/clustermonitor.h"
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "profile/profilecatalog.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/logcluster.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <csignal>
+
+namespace das {
+
+namespace {
+
+/// Stands in for a server: it has the command line of one, and listens on a free port.
+const QString kServerScript = u"import socket, sys\n"
+                              "listener = socket.create_server(('127.0.0.1', 0))\n"
+                              "print(listener.getsockname()[1], flush=True)\n"
+                              "sys.stdin.read()"_s;
+
+QByteArray errorLine(const QString &message)
+{
+    return test::logLine(u"2016-09-21 12:00:00,000"_s, u"ERROR"_s, u"a.B"_s, message);
+}
+
+} // namespace
+
+/// Runs the real node.sh on a standalone server whose installation folder is on this computer.
+class TestStatusCommand : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<QProcess> m_server;
+    ClusterPlan m_plan;
+    int m_port = 0;
+
+    QString inHome(const QString &path) const { return m_plan.nodes[0].home + u'/' + path; }
+    QString logFile() const { return inHome(u"repository/logs/wso2carbon.log"_s); }
+    QString planFile() const { return m_folder->filePath(u"cluster.dasplan"_s); }
+
+    static void append(const QString &path, const QByteArray &bytes)
+    {
+        QVERIFY(QDir().mkpath(QFileInfo(path).path()));
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::Append));
+        QCOMPARE(file.write(bytes), bytes.size());
+    }
+
+    std::unique_ptr<ClusterMonitor> createMonitor() const
+    {
+        return std::make_unique<ClusterMonitor>(
+            ClusterWork{m_plan, {}, {}, profileById(m_plan.product)},
+            MonitorOptions{.settings = {.areOnThisComputer = true}});
+    }
+
+    static LogFacts refreshedLog(ClusterMonitor &monitor)
+    {
+        monitor.refresh();
+        return monitor.state().nodes[0].log.value();
+    }
+
+    static QStringList errorsOf(const QJsonValue &node)
+    {
+        QStringList rules;
+        for (const QJsonValue issue : node[u"issues"_s].toArray()) {
+            if (issue[u"severity"_s] == u"error"_s)
+                rules.append(issue[u"rule"_s].toString());
+        }
+        return rules;
+    }
+
+    void killServer()
+    {
+        m_server->kill();
+        QVERIFY(m_server->waitForFinished());
+    }
+
+private slots:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        m_plan.nodes.resize(1);
+        NodePlan &node = m_plan.nodes[0];
+        node.ip = u"127.0.0.1"_s;
+        node.roles = Role::Dashboard;
+        node.home = m_folder->filePath(u"it's home"_s);
+        append(planFile(), planToJson(m_plan));
+        append(inHome(u"bin/version.txt"_s), "WSO2 Data Analytics Server v3.1.0\n");
+        m_server = std::make_unique<QProcess>();
+        m_server->start(u"python3"_s, {u"-c"_s, kServerScript, u"-Dcarbon.home="_s + node.home});
+        while (!m_server->canReadLine())
+            QVERIFY(m_server->waitForReadyRead(-1));
+        m_port = m_server->readLine().trimmed().toInt();
+        append(inHome(u"wso2carbon.pid"_s), QByteArray::number(m_server->processId()));
+        test::LogCluster cluster(m_plan);
+        cluster.start(node.id);
+        cluster.add(node.id, u"INFO"_s, u"a.HttpsTransportListener"_s,
+                    u"HTTPS port       : %1"_s.arg(m_port));
+        append(logFile(), cluster.log(node.id));
+    }
+
+    void cleanup()
+    {
+        m_server->kill();
+        m_server->waitForFinished();
+    }
+
+    void running_server_exits_with_0()
+    {
+        const test::CliRun run = test::runCliCommand({u"status"_s, planFile()});
+        QVERIFY2(run.exitCode == ExitDone && run.out.startsWith("running      "),
+                 (run.out + run.err).constData());
+    }
+
+    void killed_server_is_stopped_although_its_log_is_healthy()
+    {
+        killServer();
+        const test::CliRun run = test::runCliCommand({u"status"_s, planFile(), u"--json"_s});
+        QCOMPARE(run.exitCode, int(ExitIssuesFound));
+        const QJsonValue node = QJsonDocument::fromJson(run.out).array().at(0);
+        QCOMPARE(node[u"state"_s].toString(), u"stopped"_s);
+        QCOMPARE(errorsOf(node), QStringList{u"start.stopped"_s});
+        QVERIFY(QDateTime::fromString(node[u"observedAt"_s].toString(), Qt::ISODate).isValid());
+        QCOMPARE(test::runCliCommand({u"verify"_s, planFile()}).exitCode, int(ExitIssuesFound));
+    }
+
+    void copied_log_gives_an_unknown_state_and_exits_with_0()
+    {
+        killServer();
+        const QStringList arguments{u"status"_s, planFile(), u"--logs"_s,
+                                    m_plan.nodes[0].id + u'=' + logFile()};
+        const test::CliRun run = test::runCliCommand(arguments);
+        QVERIFY2(run.exitCode == ExitDone && run.out.startsWith("unknown      "),
+                 run.out.constData());
+        QVERIFY2(run.out.contains("the log ends at 2016-09-21 11:00:"), run.out.constData());
+        append(logFile(), errorLine(u"Communications link failure"_s));
+        QCOMPARE(test::runCliCommand(arguments).exitCode, int(ExitIssuesFound));
+    }
+
+    void watch_reports_a_server_that_is_killed()
+    {
+        QProcess watch;
+        watch.start(QStringLiteral(DAS_SETUP_PROGRAM), {u"status"_s, planFile(), u"--watch"_s});
+        QByteArray output;
+        const auto waitFor = [&](const char *text) {
+            while (!output.contains(text) && watch.waitForReadyRead(120'000))
+                output += watch.readAll();
+            return output.contains(text);
+        };
+        QVERIFY2(waitFor("\nrunning  "), output.constData());
+        killServer();
+        QVERIFY2(waitFor("No node is running."), output.constData());
+        QCOMPARE(::kill(pid_t(watch.processId()), SIGINT), 0);
+        QVERIFY(watch.waitForFinished());
+        QCOMPARE(watch.exitCode(), int(ExitIssuesFound));
+    }
+
+    void host_reports_ports_and_disk()
+    {
+        const auto monitor = createMonitor();
+        monitor->refresh();
+        const NodeState &state = monitor->state().nodes[0];
+        QCOMPARE(state.openPorts, std::optional(QList<int>{m_port}));
+        QVERIFY(state.freeMegabytes > 0);
+    }
+
+    void certificate_is_that_of_the_key_which_carbon_xml_names()
+    {
+        append(inHome(u"repository/conf/carbon.xml"_s),
+               "<Server><!-- <KeyStore><Location>old.jks</Location></KeyStore> --><Security>\n"
+               "<KeyStore>\n<Location>${carbon.home}/own key.jks</Location>\n"
+               "<KeyAlias> wso2carbon </KeyAlias></KeyStore></Security></Server>");
+        const QString file = inHome(u"own key.jks"_s);
+        for (const QString &alias : {u"other"_s, u"wso2carbon"_s})
+            QCOMPARE(
+                QProcess::execute(
+                    u"keytool"_s,
+                    QProcess::splitCommand(
+                        u"-genkeypair -keyalg EC -dname CN=%1 -alias %1 -storetype JKS -storepass secret -keypass secret -keystore"_s
+                            .arg(alias))
+                        << file),
+                0);
+        const QByteArray keystore = readFile(file).value();
+        const auto monitor = createMonitor();
+        monitor->refresh();
+        const std::optional<ServerCertificate> expected =
+            serverCertificate(keystore, u"wso2carbon"_s);
+        QVERIFY(expected);
+        QCOMPARE(monitor->state().nodes[0].certificate, expected);
+    }
+
+    void only_executors_that_have_ended_are_counted()
+    {
+        QCOMPARE(QProcess::execute(u"touch"_s,
+                                   {u"-d"_s, u"1 minute ago"_s, inHome(u"wso2carbon.pid"_s)}),
+                 0);
+        for (const char *folder : {"app-20160920-0000/0", "app-20160921-0000/0",
+                                   "app-20160921-0000/1", "app-20160921-0000/2"})
+            append(inHome(u"work/%1/stderr"_s.arg(QLatin1StringView(folder))),
+                   "Caused by: java.io.IOException: Keystore was tampered with, or password was "
+                   "incorrect\n");
+        QProcess executor;
+        executor.setWorkingDirectory(inHome(u"work/app-20160921-0000/2"_s));
+        executor.start(u"sh"_s, {u"-c"_s, u"read line"_s, u"CoarseGrainedExecutorBackend"_s});
+        QVERIFY(executor.waitForStarted());
+        const ClusterDiagnosis diagnosis = createMonitor()->refresh();
+        executor.closeWriteChannel();
+        QVERIFY(executor.waitForFinished());
+        const Issue issue = diagnosis.nodes[0].issues.value(0);
+        QCOMPARE(issue.id, u"spark.executors"_s);
+        QCOMPARE(issue.count, 2);
+        QVERIFY(issue.detail.contains("Keystore was tampered with"_L1));
+    }
+
+    void each_refresh_reads_only_what_is_new()
+    {
+        const auto monitor = createMonitor();
+        QVERIFY(refreshedLog(*monitor).started.isKnown());
+        // A refresh that read the old lines again would now miss the start.
+        QFile log(logFile());
+        QVERIFY(log.open(QIODevice::ReadWrite));
+        QByteArray content = log.readAll();
+        QVERIFY(log.seek(0) && log.write(content.replace("Carbon started", "Carbon xxxxxxx")) > 0);
+        log.close();
+        const QByteArray line = errorLine(u"odd"_s);
+        append(logFile(), line + line.first(20));
+        QCOMPARE(refreshedLog(*monitor).unknownErrors.value(0).count, 1);
+        append(logFile(), line.sliced(20));
+        const LogFacts facts = refreshedLog(*monitor);
+        QVERIFY(facts.started.isKnown());
+        QCOMPARE(facts.unknownErrors.size(), 1);
+        QCOMPARE(facts.unknownErrors[0].count, 2);
+        QCOMPARE(facts.last.place.line, content.count('\n') + 2);
+    }
+
+    void rotation_loses_no_line_and_repeats_none()
+    {
+        const auto monitor = createMonitor();
+        monitor->refresh();
+        append(logFile(), errorLine(u"odd"_s));
+        QVERIFY(QFile::rename(logFile(), logFile() + u".2016-09-21"_s));
+        append(logFile(), errorLine(u"odd"_s));
+        for (const LogFacts &facts :
+             {refreshedLog(*monitor), refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
+            QVERIFY(facts.started.isKnown());
+            QCOMPARE(facts.unknownErrors.value(0).count, 2);
+            QCOMPARE(facts.last.place, (FileLocation{logFile(), 1}));
+        }
+    }
+
+    void emptied_log_is_read_from_its_beginning()
+    {
+        const auto monitor = createMonitor();
+        monitor->refresh();
+        QVERIFY(QFile::resize(logFile(), 0));
+        append(logFile(), errorLine(u"odd"_s));
+        const LogFacts facts = refreshedLog(*monitor);
+        QVERIFY(!facts.run.isKnown());
+        QCOMPARE(facts.unknownErrors.size(), 1);
+    }
+
+    void large_log_keeps_its_facts_and_line_numbers()
+    {
+        const auto monitor = createMonitor();
+        LogFacts expected = refreshedLog(*monitor);
+        const QByteArray noise = test::logLine(u"2016-09-21 11:30:00,000"_s, u"INFO"_s,
+                                               u"a.DataBridge"_s, u"user admin connected"_s)
+                                     .repeated(50'000);
+        append(logFile(), noise +
+                              test::logLine(u"2016-09-21 11:40:00,000"_s, u"INFO"_s,
+                                            u"a.HAManager"_s, u"Became CEP HA Active Member"_s) +
+                              noise + errorLine(u"odd"_s));
+        const qint64 lineCount = expected.last.place.line + 100'002;
+        for (const LogFacts &facts : {refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
+            QCOMPARE(facts.haRole.place.line, lineCount - 50'001);
+            QCOMPARE(facts.unknownErrors.value(0).place.line, lineCount);
+            expected.haRole = facts.haRole;
+            expected.unknownErrors = facts.unknownErrors;
+            expected.last = facts.last;
+            QVERIFY(facts == expected);
+        }
+    }
+
+    void nodes_that_share_a_path_are_not_on_this_computer()
+    {
+        QVERIFY(areNodesOnThisComputer(m_plan, {}));
+        QVERIFY(!areNodesOnThisComputer(m_plan, {.user = u"admin"_s}));
+        m_plan.nodes.append(m_plan.nodes[0]);
+        QVERIFY(!areNodesOnThisComputer(m_plan, {}));
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestStatusCommand)
+#include "tst_statuscommand.moc"
