@@ -13,8 +13,13 @@ namespace {
 
 QStringList commonMariaDbOptions(const QString &dataFolder)
 {
-    return {u"--no-defaults"_s, u"--datadir="_s + dataFolder, u"--innodb-buffer-pool-size=32M"_s,
-            u"--innodb-log-file-size=16M"_s, u"--innodb-flush-log-at-trx-commit=0"_s};
+    // At its start, MariaDB deletes temporary tables in its tmpdir, even those of other servers.
+    return {u"--no-defaults"_s,
+            u"--datadir="_s + dataFolder,
+            u"--tmpdir="_s + dataFolder,
+            u"--innodb-buffer-pool-size=32M"_s,
+            u"--innodb-log-file-size=16M"_s,
+            u"--innodb-flush-log-at-trx-commit=0"_s};
 }
 
 } // namespace
