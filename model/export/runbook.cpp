@@ -22,7 +22,8 @@ QString nodesTable(const ProductProfile &profile, const ClusterPlan &plan)
     QString table =
         u"# %1, cluster %2\n\n"
         "How to start this cluster. Each node has a bundle, `NODE.zip`, with its changed files and "
-        "a `das-setup/README.md`. The bundles contain passwords. This folder does not.\n\n"
+        "a `das-setup/README.md`. The bundles contain passwords. This folder does not. In the "
+        "commands below, replace `NODE` with the name of the node.\n\n"
         "| node | address | roles | installation folder |\n| --- | --- | --- | --- |\n"_s.arg(
             profile.title, markdownCode(plan.cluster.domain));
     for (const NodePlan &node : plan.nodes) {
@@ -130,14 +131,39 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
            databaseLines(profile, plan) + hadoopLines(profile, plan) + syncLines(plan);
 }
 
-/// A command as a block to copy, with the node on which it runs.
-QString commandBlock(const ClusterPlan &plan, const NodeCommand &command)
+const QString kNodePlaceholder = u"NODE"_s;
+
+/// Returns the command with NODE in place of its node's name.
+QString withNodePlaceholder(const NodeCommand &command)
 {
-    const NodePlan *node = plan.node(command.node);
-    const QString where =
-        node == nullptr ? QString()
-                        : u"\nOn %1, %2:\n"_s.arg(markdownText(node->id), markdownText(node->ip));
-    return where + u"\n```sh\n"_s + command.command + u"\n```\n"_s;
+    if (command.node.isEmpty() || command.command.contains(kNodePlaceholder))
+        return command.command;
+    return QString(command.command).replace(command.node, kNodePlaceholder);
+}
+
+/// Returns `commands` as blocks to copy, each with the nodes on which it runs. Commands that differ
+/// only in the name of their node share one block.
+QString commandBlocks(const ClusterPlan &plan, const QList<NodeCommand> &commands)
+{
+    QStringList patterns;
+    QHash<QString, QList<NodeCommand>> commandsByPattern;
+    for (const NodeCommand &command : commands) {
+        patterns.append(withNodePlaceholder(command));
+        commandsByPattern[patterns.last()].append(command);
+    }
+    patterns.removeDuplicates();
+    QString text;
+    for (const QString &pattern : std::as_const(patterns)) {
+        const QList<NodeCommand> &group = commandsByPattern[pattern];
+        QStringList nodes;
+        for (const NodeCommand &command : group)
+            nodes.append(markdownText(command.node));
+        const bool isOnEveryNode = group.size() > 2 && group.size() == plan.nodes.size();
+        if (!group.first().node.isEmpty())
+            text += u"\nOn %1:\n"_s.arg(isOnEveryNode ? u"every node"_s : nodes.join(u", "_s));
+        text += u"\n```sh\n%1\n```\n"_s.arg(group.size() == 1 ? group.first().command : pattern);
+    }
+    return text;
 }
 
 /// The steps about one of these, each under its title.
@@ -151,8 +177,7 @@ QString sections(const ClusterPlan &plan, const QList<RunbookStep> &steps,
         text += u"\n### %1\n"_s.arg(markdownText(step.title));
         if (!step.note.isEmpty())
             text += u'\n' + markdownText(step.note) + u'\n';
-        for (const NodeCommand &command : step.commands)
-            text += commandBlock(plan, command);
+        text += commandBlocks(plan, step.commands);
         if (step.commands.isEmpty())
             text += u"\n```\n"_s + step.text.trimmed() + u"\n```\n"_s;
     }
@@ -323,15 +348,14 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
 
 QString undoSection(const ClusterPlan &plan)
 {
-    QString text = u"\n## 7. Undo\n\n"
-                   "`node.sh undo` restores the files as they were before the last deployment. If "
-                   "files were edited since, it needs `--force` and keeps a copy of them. "
-                   "Databases are never deleted.\n\n"
-                   "A whole pack has no backup: remove its installation folder instead.\n"_s +
-                   vaultRestoreHint(plan);
-    for (const NodeCommand &command : restoreCommands(plan))
-        text += commandBlock(plan, command);
-    return text;
+    const QString text =
+        u"\n## 7. Undo\n\n"
+        "`node.sh undo` restores the files as they were before the last deployment. If "
+        "files were edited since, it needs `--force` and keeps a copy of them. "
+        "Databases are never deleted.\n\n"
+        "A whole pack has no backup: remove its installation folder instead.\n"_s +
+        vaultRestoreHint(plan);
+    return text + commandBlocks(plan, restoreCommands(plan));
 }
 
 /// Returns keytool's option value with the names and addresses of a certificate for all nodes.

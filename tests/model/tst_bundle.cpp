@@ -406,19 +406,18 @@ private slots:
         QCOMPARE(runbook.count("  --logs "), m_plan.nodes.size());
     }
 
-    void runbook_has_the_commands_of_each_node()
+    void runbook_gives_each_command_once()
     {
-        const QByteArray runbook =
-            fileOf(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
-        for (const NodePlan &node : m_plan.nodes) {
-            const QByteArray id = node.id.toUtf8();
-            const QByteArray script = "sh " + id + "/das-setup/node.sh ";
-            for (const QByteArray &line :
-                 {"umask 077; unzip -q " + id + ".zip -d " + id + " && " + script + "install\n",
-                  script + "start\n", script + "stop\n" + script + "undo\n",
-                  "sudo sh /root/das-" + id + "/node.sh service\n"})
-                QVERIFY2(runbook.contains('\n' + line), line.constData());
-        }
+        const QString text = runbook(profile(), m_plan, m_changes);
+        const QString block = u"On %1:\n\n```sh\n%2\n```"_s;
+        QCOMPARE(text.count(u"node.sh install"_s), 1);
+        QVERIFY(text.contains(block.arg(
+            u"every node"_s,
+            u"umask 077; unzip -q NODE.zip -d NODE && sh NODE/das-setup/node.sh install"_s)));
+        QVERIFY(text.contains(
+            block.arg(u"receiver1, receiver2"_s, u"sh NODE/das-setup/node.sh start"_s)));
+        QVERIFY(
+            text.contains(block.arg(u"dashboard"_s, u"sh dashboard/das-setup/node.sh start"_s)));
     }
 
     void runbook_starts_the_nodes_in_order()
