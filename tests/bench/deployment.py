@@ -1,14 +1,19 @@
-"""Measures the CPU seconds of a first deployment, and of a second one that has nothing to do. Run it as root.
+"""Measures the CPU seconds of a first deployment, of a second one that has nothing to do, and of "status". Run it as root.
 
 The hosts are simulated by tests/hosts/lab.py, and their servers use no CPU. Each program gets new hosts, the system's Ansible and
-a sample plan that it has written itself. The hosts have Python, and the command is "rollout", because version 1.0 needs both.
-The host checks are off and the host keys are known. CPU time, unlike elapsed time, hardly depends on other load on this computer.
+a sample plan that it has written itself. The host checks are off and the host keys are known. CPU time, unlike elapsed time,
+depends little on other load on this computer.
+
+The baseline can be version 1.0. The hosts therefore have Python, the command is "rollout", and "status" is compared with the
+baseline's "rollout --dry-run".
 """
 
 import argparse
+import itertools
 import json
 import os
 import pathlib
+import signal
 import subprocess
 import sys
 
@@ -17,6 +22,12 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'hosts'))
 import lab
 
 PATIENCE_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
+REFRESH_COUNT = 5
+MAX_WATCHED_HOSTS = 10  # The first refresh searches the whole large log on every host, which takes seconds for each.
+LOG_PATH = 'repository/logs/wso2carbon.log'
+LOG_LINE = b'TID: [-1234] [] [2026-01-01 12:00:00,000]  INFO {org.example} -  An ordinary line of a busy server {org.example}\n'
+SMALL_LOG_TASK = 'a refresh of `status --watch`, 1 MB of log'
+LARGE_LOG_TASK = 'a refresh of `status --watch`, 1 GB of log'
 
 
 def cpu_seconds(is_on_hosts):
@@ -35,14 +46,11 @@ def cpu_seconds(is_on_hosts):
     return ticks / os.sysconf('SC_CLK_TCK')
 
 
-def cpu_seconds_of(computer, command, plan, *options):
-    """Runs das-setup, and returns the CPU seconds on this computer and on the hosts. Ends the script if it fails."""
+def cpu_seconds_of(action):
+    """Calls `action`, and returns the CPU seconds that were used meanwhile on this computer and on the hosts."""
     here_before, hosts_before = cpu_seconds(is_on_hosts=False), cpu_seconds(is_on_hosts=True)
-    result = computer.run_setup(command, plan, *options)
-    seconds = [cpu_seconds(is_on_hosts=False) - here_before, cpu_seconds(is_on_hosts=True) - hosts_before]
-    if result.returncode != 0 or not all(host.server_pid() for host in computer.hosts):
-        sys.exit(f'{result.stdout}\n"{computer.program} {command}" has failed.')
-    return seconds
+    action()
+    return [cpu_seconds(is_on_hosts=False) - here_before, cpu_seconds(is_on_hosts=True) - hosts_before]
 
 
 def create_lab(program, host_count):
@@ -56,16 +64,66 @@ def create_lab(program, host_count):
     return computer
 
 
-def measure(program, host_count):
+def roll_out(computer, plan, *options):
+    result = computer.run_setup('rollout', plan, *options)
+    if result.returncode != 0 or not all(host.server_pid() for host in computer.hosts):
+        sys.exit(f'{result.stdout}\nThe deployment with {computer.program} has failed.')
+
+
+def require_running_nodes(computer, status_json):
+    """The exit code of "status" is no use here, because the simulated servers do not pass its diagnosis."""
+    if status_json.count('"state": "running"') != len(computer.hosts):
+        sys.exit(f'{status_json}\n"status" has not reported all nodes as running.')
+
+
+def share_log(computer, megabytes):
+    """Extends the log of the first host, and gives all other hosts a hard link to it. Returns its path."""
+    log = computer.hosts[0].installation / LOG_PATH
+    with open(log, 'ab') as file:
+        while file.tell() < megabytes * 10**6:
+            file.write(LOG_LINE * 1000)
+    for host in computer.hosts[1:]:
+        (host.installation / LOG_PATH).unlink()
+        os.link(log, host.installation / LOG_PATH)
+    return log
+
+
+def measure_refresh(computer, plan, log):
+    """Returns the mean CPU seconds of a refresh after the first one. The log grows by a hundred lines before each."""
+    words = computer.command_line('status', plan, '--watch', '--json')
+    with subprocess.Popen(words, env=computer.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as watch:
+
+        def await_refreshes(count):
+            for _ in range(count):
+                require_running_nodes(computer, ''.join(itertools.takewhile(lambda line: line != ']\n', watch.stdout)))
+                with open(log, 'ab') as file:
+                    file.write(LOG_LINE * 100)
+
+        try:
+            await_refreshes(1)
+            return [seconds / REFRESH_COUNT for seconds in cpu_seconds_of(lambda: await_refreshes(REFRESH_COUNT))]
+        finally:
+            watch.send_signal(signal.SIGINT)
+
+
+def measure(program, host_count, is_baseline):
     """Returns the CPU seconds on this computer and on the hosts, by task."""
     computer = create_lab(program, host_count)
     plan = computer.write_plan('alice')
-    return {task: cpu_seconds_of(computer, 'rollout', plan) for task in ('first deployment', 'nothing to do')}
+    results = {task: cpu_seconds_of(lambda: roll_out(computer, plan)) for task in ('first deployment', 'nothing to do')}
+    if is_baseline:
+        results['`status`'] = cpu_seconds_of(lambda: roll_out(computer, plan, '--dry-run'))
+        return results
+    results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
+    if host_count <= MAX_WATCHED_HOSTS:
+        results[SMALL_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1))
+        results[LARGE_LOG_TASK] = measure_refresh(computer, plan, share_log(computer, megabytes=1000))
+    return results
 
 
-def measure_in_new_process(program, host_count):
+def measure_in_new_process(program, host_count, role):
     """Each lab needs its own namespaces, and therefore its own process."""
-    child = subprocess.run([sys.executable, __file__, program, '--hosts', str(host_count), '--json'], stdout=subprocess.PIPE)
+    child = subprocess.run([sys.executable, __file__, program, '--hosts', str(host_count), '--role', role], stdout=subprocess.PIPE)
     if child.returncode != 0:
         sys.exit(1)
     return json.loads(child.stdout)
@@ -75,23 +133,28 @@ def format_seconds(here, on_hosts):
     return f'{here + on_hosts:.2f} ({here:.2f} + {on_hosts:.2f})'
 
 
+def print_table(results, references, host_count):
+    print(f'| task, {host_count} hosts | CPU seconds (here + on the hosts) | compared with | ratio |\n' + '| --- ' * 4 + '|')
+    for task, seconds in results.items():
+        reference = references.get(task)
+        comparison = f'{format_seconds(*reference)} | {sum(seconds) / sum(reference):.2f}' if reference else ' | '
+        print(f'| {task} | {format_seconds(*seconds)} | {comparison} |')
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program', metavar='DAS-SETUP')
     parser.add_argument('--baseline', metavar='OTHER', help='another das-setup to compare with')
     parser.add_argument('--hosts', metavar='N', type=int, default=7, help='the number of hosts (default: 7)')
-    parser.add_argument('--json', action='store_true', help=argparse.SUPPRESS)  # Marks the process that measures one program.
+    parser.add_argument('--role', help=argparse.SUPPRESS)  # Marks the child process that measures one program.
     arguments = parser.parse_args()
-    if arguments.json:
-        print(json.dumps(measure(arguments.program, arguments.hosts)))
+    if arguments.role:
+        print(json.dumps(measure(arguments.program, arguments.hosts, arguments.role == 'baseline')))
         return
-    results = measure_in_new_process(arguments.program, arguments.hosts)
-    baseline = measure_in_new_process(arguments.baseline, arguments.hosts) if arguments.baseline else {}
-    print(f'| task, {arguments.hosts} hosts | CPU seconds (here + on the hosts) | baseline | ratio |\n' + '| --- ' * 4 + '|')
-    for task, seconds in results.items():
-        other = baseline.get(task)
-        comparison = f'{format_seconds(*other)} | {sum(seconds) / sum(other):.2f}' if other else ' | '
-        print(f'| {task} | {format_seconds(*seconds)} | {comparison} |')
+    results = measure_in_new_process(arguments.program, arguments.hosts, 'program')
+    references = measure_in_new_process(arguments.baseline, arguments.hosts, 'baseline') if arguments.baseline else {}
+    references[LARGE_LOG_TASK] = results.get(SMALL_LOG_TASK)
+    print_table(results, references, arguments.hosts)
 
 
 if __name__ == '__main__':

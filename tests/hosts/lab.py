@@ -221,15 +221,19 @@ class Lab:
         (folder / 'lab.dasplan').write_text(json.dumps(plan, indent=1))
         return folder / 'lab.dasplan'
 
+    def command_line(self, command, plan, *options):
+        """Returns the words of a das-setup command that signs in as "admin", with the owner "wso2"."""
+        settings = self.work / 'plan/settings.yml'
+        settings.write_text(json.dumps(self.settings))
+        words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys', '--settings', str(settings)]
+        return [*words, *options] if command == 'status' else [*words, '--no-databases', *options]
+
     def run_setup(self, command, plan, *options, typed_password=None):
-        """Runs a das-setup command as "admin" with the owner "wso2", and returns a CompletedProcess with all output in `stdout`.
+        """Runs a command_line(), and returns a CompletedProcess with all output in `stdout`.
 
         With `typed_password`, the program runs in a terminal, and each password prompt gets that answer.
         """
-        settings = self.work / 'plan/settings.yml'
-        settings.write_text(json.dumps(self.settings))
-        words = [self.program, command, str(plan), '--user', 'admin', '--owner', 'wso2', '--new-keys', '--no-databases',
-                 '--settings', str(settings), *options]
+        words = self.command_line(command, plan, *options)
         if typed_password:
             return self._run_in_terminal(words, typed_password)
         return subprocess.run(words, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
