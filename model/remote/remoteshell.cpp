@@ -11,7 +11,8 @@ namespace {
 ///
 /// sudo reads the password line only if it needs it. The inner shell therefore discards everything
 /// before the marker line, so that the password is never executed. The password is tested alone
-/// first, because sudo would take the lines of the script as further attempts.
+/// first, because sudo would take the lines of the script as further attempts. Without a password,
+/// sudo is tested only after a failure, to tell its refusal from a failure of the script.
 constexpr QByteArrayView kRemoteFunctions = R"sh(
 das_inner='while read -r das_line && [ "$das_line" != '$das_marker' ]; do :; done; unset das_line
 das_script=$(cat); echo '$das_marker'-begin; echo '$das_marker'-begin >&2; eval "$das_script"'
@@ -31,18 +32,22 @@ das_test_sudo() {
         return 1
     fi
 }
+das_require_sudo() {
+    das_refusal=$(das_test_sudo 2>&1) && return
+    das_state=refused
+    printf '%s-begin\n%s\n' "$das_marker" "$das_refusal" >&2
+    return 1
+}
 das_as_root() {
     if [ "$(id -u)" = 0 ]; then
         das_as_user "$@"
-    elif ! das_refusal=$(das_test_sudo 2>&1); then
-        das_state=refused
-        printf '%s-begin\n%s\n' "$das_marker" "$das_refusal" >&2
-        return 1
     elif das_state=sudo && [ -n "$das_password" ]; then
-        printf '%s\n%s\n%s' "$das_password" "$das_marker" "$das_text" |
+        das_require_sudo && printf '%s\n%s\n%s' "$das_password" "$das_marker" "$das_text" |
             sudo -S -p '' sh -c "$das_inner" node.sh "$@"
     else
-        printf '%s\n%s' "$das_marker" "$das_text" | sudo -n sh -c "$das_inner" node.sh "$@"
+        printf '%s\n%s' "$das_marker" "$das_text" | sudo -n sh -c "$das_inner" node.sh "$@" && return
+        das_code=$?
+        das_require_sudo && return "$das_code"
     fi
 }
 das_as_root_if_denied() {
