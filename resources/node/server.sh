@@ -15,7 +15,10 @@ server_process() {
 # Prints PROCESS:START-TIME, which identifies one run of the server, or nothing if it does not run.
 server_instance() {
     process=$(server_process)
-    [ -z "$process" ] || say "$process:$(sed 's/.*) //' "/proc/$process/stat" | cut -d ' ' -f 20)"
+    [ -n "$process" ] && read -r process_state <"/proc/$process/stat" || return 0
+    # shellcheck disable=SC2086 # The fields after the name of the process must be split.
+    set -- ${process_state##*) }
+    say "$process:${20}"
 }
 
 # Sets `java_home` from --java-home, from JAVA_HOME, from the login profile of the server's user, or from the java in its PATH.
