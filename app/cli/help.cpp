@@ -89,7 +89,9 @@ QList<HelpRow> environmentVariableRows()
     return {{QString::fromLatin1(kDatabasePasswordVariable),
              Text::tr("The password of the first database connection, whatever its type")},
             {QString::fromLatin1(kSvnPasswordVariable),
-             Text::tr("The password of the %1 user").arg(u"Subversion"_s)}};
+             Text::tr("The password of the %1 user").arg(u"Subversion"_s)},
+            {QString::fromLatin1(kAdminPasswordVariable),
+             Text::tr("The password of the product's administrator, for the test event")}};
 }
 
 QList<HelpRow> exitCodeRows()

@@ -49,13 +49,20 @@ private:
     bool m_isStdinTerminal = false;
 };
 
+/// Returns whether the password `name` is only used to sign in. Such a password is optional, is
+/// asked for only when a server requires it, and must never reach a configuration file.
+bool isSignInPassword(const QString &name)
+{
+    return name == kSshPasswordName || name == kAdminPasswordName;
+}
+
 /// Returns whether `key` is a valid name for a password in the secrets file, such as "svn.password"
 /// or "connections.NAME.password".
 bool isPasswordName(const QString &key)
 {
     const bool hasPasswordKeyPrefix =
         key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
-    return key == kDatabasePasswordName || key == kSvnPasswordName || key == kSshPasswordName ||
+    return key == kDatabasePasswordName || key == kSvnPasswordName || isSignInPassword(key) ||
            (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
 }
 
@@ -134,11 +141,10 @@ std::optional<QString> promptForPassword(const QString &name, const CommandConte
 namespace {
 
 /// Returns whether to prompt the user for an optional password. Returns false for the password of
-/// an Oracle schema, because a schema usually shares the password of its database connection. Also
-/// returns false for the SSH password, because most users sign in with a key.
+/// an Oracle schema, because a schema usually shares the password of its database connection.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
-    if (name == kSshPasswordName)
+    if (isSignInPassword(name))
         return false;
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
         return databasePasswordName(sharedDatabase.key) == name &&
@@ -169,8 +175,10 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
         if (!readResult)
             return tl::unexpected(readResult.error());
     }
-    if (!(requiredNames + optionalPasswordNames).contains(kSshPasswordName))
-        secrets.remove(kSshPasswordName);
+    secrets.removeIf([&](Secrets::iterator secret) {
+        return isSignInPassword(secret.key()) &&
+               !(requiredNames + optionalPasswordNames).contains(secret.key());
+    });
     const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
     if (secrets.contains(databasePasswordAlias) && !secrets.contains(kDatabasePasswordName))
         secrets.insert(kDatabasePasswordName, secrets.take(databasePasswordAlias));

@@ -10,7 +10,8 @@ namespace das {
 /// Fails if a required password is not found. Fails if `secretsFile` is unreadable, invalid or
 /// accessible to other users. The error never contains a password.
 ///
-/// The result contains the SSH password only if one of the two lists names it.
+/// The result contains the SSH password and the administrator's password only if one of the two
+/// lists names them.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames = {});

@@ -46,19 +46,24 @@ QString svnKeyringKey(const DeploymentSyncPlan &sync)
                               normalizedUrl.toString(QUrl::FullyEncoded));
 }
 
-/// Returns the keyring key of the SSH password. The key lists all hosts, so that a saved password
-/// is never sent to a host for which it was not saved.
-QString sshKeyringKey(const ClusterPlan &plan)
+/// Lists all hosts of the plan. As part of a keyring key, the list ensures that a saved password is
+/// never sent to a host for which it was not saved.
+QString hostListOf(const ClusterPlan &plan)
 {
     QStringList hosts;
     for (const NodePlan &node : plan.nodes)
         hosts.append(node.ip.toLower());
-    if (plan.ssh.user.isEmpty() || hosts.isEmpty())
-        return {};
     hosts.sort();
     hosts.removeDuplicates();
+    return hosts.join(u',');
+}
+
+QString sshKeyringKey(const ClusterPlan &plan)
+{
+    if (plan.ssh.user.isEmpty() || plan.nodes.isEmpty())
+        return {};
     const QString key =
-        u"ssh %1 %2 %3 %4"_s.arg(percentEncodedUser(plan.ssh.user), hosts.join(u','),
+        u"ssh %1 %2 %3 %4"_s.arg(percentEncodedUser(plan.ssh.user), hostListOf(plan),
                                  QString::number(plan.ssh.port), plan.ssh.jumpHost);
     return key.trimmed();
 }
@@ -69,6 +74,8 @@ QString keyringKey(const ClusterPlan &plan, const QString &name)
 {
     if (name == kSshPasswordName)
         return sshKeyringKey(plan);
+    if (name == kAdminPasswordName)
+        return plan.nodes.isEmpty() ? QString() : u"admin %1"_s.arg(hostListOf(plan));
     if (name == kSvnPasswordName)
         return svnKeyringKey(plan.deploymentSync);
     for (const DatabaseConnection &connection : plan.connections) {

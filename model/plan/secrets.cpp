@@ -5,7 +5,8 @@ namespace das {
 Secrets secretsFromEnvironment()
 {
     Secrets secrets{{kDatabasePasswordName, qEnvironmentVariable(kDatabasePasswordVariable)},
-                    {kSvnPasswordName, qEnvironmentVariable(kSvnPasswordVariable)}};
+                    {kSvnPasswordName, qEnvironmentVariable(kSvnPasswordVariable)},
+                    {kAdminPasswordName, qEnvironmentVariable(kAdminPasswordVariable)}};
     // Treat an empty password as missing, because CI systems pass unset secrets as empty variables.
     secrets.removeIf([](Secrets::iterator secret) { return secret->isEmpty(); });
     return secrets;
@@ -15,6 +16,7 @@ void clearPasswordVariables()
 {
     qunsetenv(kDatabasePasswordVariable);
     qunsetenv(kSvnPasswordVariable);
+    qunsetenv(kAdminPasswordVariable);
 }
 
 } // namespace das

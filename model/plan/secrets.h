@@ -12,6 +12,9 @@ inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 /// The name of the SSH user's password in the secrets file. It is only used to sign in to the
 /// hosts, so it must never be among the passwords from which configuration files are created.
 inline constexpr QLatin1StringView kSshPasswordName{"ssh.password"};
+/// The name of the password of the product's administrator. Like the SSH password, it is only used
+/// to sign in, and is never written to a configuration file.
+inline constexpr QLatin1StringView kAdminPasswordName{"admin.password"};
 
 /// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
 /// diff.
@@ -24,11 +27,13 @@ using Secrets = QMap<QString, QString>;
 constexpr const char *kDatabasePasswordVariable = "DAS_SETUP_MYSQL_PASSWORD";
 /// The environment variable that can supply the Subversion password.
 constexpr const char *kSvnPasswordVariable = "DAS_SETUP_SVN_PASSWORD";
+/// The environment variable that can supply the administrator's password.
+constexpr const char *kAdminPasswordVariable = "DAS_SETUP_ADMIN_PASSWORD";
 
-/// Reads the database and Subversion passwords from the environment. Ignores empty variables.
+/// Reads the passwords from the environment variables above. Ignores empty variables.
 Secrets secretsFromEnvironment();
 
-/// Removes both password variables from the environment, so that child processes cannot read them.
+/// Removes the password variables from the environment, so that child processes cannot read them.
 void clearPasswordVariables();
 
 } // namespace das

@@ -17,7 +17,7 @@ class TestSecretSource : public QObject {
 private slots:
     void init();
     void file_takes_precedence_over_the_environment();
-    void ssh_password_is_returned_only_on_request();
+    void sign_in_passwords_are_returned_only_on_request();
     void environment_is_used_without_a_file();
     void child_processes_do_not_inherit_password_variables();
     void empty_variable_counts_as_missing();
@@ -70,14 +70,16 @@ void TestSecretSource::file_takes_precedence_over_the_environment()
              Secrets{{kDatabasePasswordName, u"of the file"_s}, {kSvnPasswordName, u""_s}}));
 }
 
-void TestSecretSource::ssh_password_is_returned_only_on_request()
+void TestSecretSource::sign_in_passwords_are_returned_only_on_request()
 {
     CommandContext context{{m_in, m_out, m_err, {}}};
     QCOMPARE(readSshPassword({}, context).value(), QString());
-    const QString file = saved(R"({"mysql.password": "a", "ssh.password": "b"})");
+    const QString file =
+        saved(R"({"mysql.password": "a", "ssh.password": "b", "admin.password": "c"})");
     context.arguments.insert(u"--secrets"_s, {file});
     QCOMPARE(readSshPassword({}, context).value(), u"b"_s);
     QCOMPARE(read(file, {}).value().keys(), QStringList{kDatabasePasswordName});
+    QCOMPARE(read(file, {kAdminPasswordName}).value().value(kAdminPasswordName), u"c"_s);
 }
 
 void TestSecretSource::environment_is_used_without_a_file()
@@ -94,6 +96,7 @@ void TestSecretSource::child_processes_do_not_inherit_password_variables()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
     qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
+    qputenv("DAS_SETUP_ADMIN_PASSWORD", "s3cret");
     clearPasswordVariables();
     QProcess child;
     child.start(u"env"_s);
