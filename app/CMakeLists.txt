@@ -24,6 +24,7 @@ add_library(das_cli STATIC
     cli/samplecommand.cpp
     cli/sandboxcommand.cpp
     cli/secretsource.cpp
+    cli/statusevent.cpp
     cli/snapshotcommand.cpp
     cli/signin.cpp
     cli/statuscommand.cpp

@@ -171,10 +171,16 @@ set(sources
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp
     cluster/diagnosis.cpp
+    cluster/eventclient.cpp
+    cluster/eventhop.cpp
+    cluster/hoplog.cpp
     cluster/hostchecks.cpp
     cluster/hostsettings.cpp
     cluster/nodehistory.cpp
     cluster/remotelog.cpp
+    cluster/serverconnection.cpp
+    cluster/testevent.cpp
+    cluster/teststream.cpp
     deploy/ansiblerunner.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
@@ -218,7 +224,7 @@ target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)
 target_link_libraries(das_remote PRIVATE yaml-cpp)
-target_link_libraries(das_cluster PRIVATE yaml-cpp)
+target_link_libraries(das_cluster PRIVATE Qt6::Network yaml-cpp)
 target_link_libraries(das_deploy PRIVATE yaml-cpp)
 
 if(DAS_SANITIZE MATCHES "undefined")

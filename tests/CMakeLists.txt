@@ -57,6 +57,7 @@ add_library(das_testpacks STATIC
     support/randomplans.cpp
     support/samplehomes.cpp
     support/standinpack.cpp
+    support/standinreceiver.cpp
     support/valuetable.cpp
 )
 target_link_libraries(das_testpacks PUBLIC das_model das_testbase PRIVATE Qt6::Xml das_options)
@@ -282,6 +283,7 @@ das_add_test(model/tst_profiles das_profile LABELS unit)
 das_add_test(model/tst_keyringkeys das_keyring LABELS unit)
 das_add_test(model/tst_schedule das_deploy LABELS unit)
 das_add_test(model/tst_nodehistory das_cluster LABELS unit)
+das_add_test(model/tst_testevent das_testcli LABELS unit)
 das_add_test(cli/tst_deploycommand das_testservers LABELS cli server)
 das_add_test(model/tst_runfolder das_remote LABELS unit)
 das_add_test(model/tst_sshsettings das_remote LABELS unit)

@@ -2,6 +2,7 @@
 
 #include "cli/interruption.h"
 #include "cli/signin.h"
+#include "cli/statusevent.h"
 #include "cli/statusreport.h"
 #include "cluster/clustermonitor.h"
 #include "support/text.h"
@@ -132,9 +133,6 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
 
 void reportCopiedLogs(const ClusterWork &work, CommandContext &context)
 {
-    if (context.hasFlag(u"--watch"_s))
-        return context.reportError(
-            ExitUsage, {Text::tr("%1 cannot be used with %2").arg("--watch"_L1, "--logs"_L1)});
     const Result<FilesByNode> files = givenLogs(context.optionValues(u"--logs"_s), work);
     if (!files)
         return context.reportError(ExitUsage, files.error());
@@ -145,8 +143,34 @@ void reportCopiedLogs(const ClusterWork &work, CommandContext &context)
         context.exitCode = ExitIssuesFound;
 }
 
+/// Prints the status, and then sends the test event. The JSON output contains both.
+void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
+                          const CancelCheck &isCancelled, CommandContext &context)
+{
+    if (!context.wantsJson()) {
+        printStatus(diagnosis, context);
+        context.print({});
+    }
+    const Result<TestEventResult> result = runTestEvent(monitor, isCancelled, context);
+    if (!result)
+        return context.reportError(ExitUsage, result.error());
+    for (const NodeDiagnosis &node : diagnosis.nodes) {
+        QJsonObject object = statusObjectOf(node);
+        object.insert(u"event"_s, eventHopsToJson(*result, node.node));
+        context.jsonItems.append(object);
+    }
+    context.printJsonItems();
+    if (!result->hasPassed)
+        context.exitCode = ExitIssuesFound;
+}
+
 void runStatus(CommandContext &context)
 {
+    QStringList modes{u"--watch"_s, u"--event"_s, u"--logs"_s};
+    modes.removeIf([&context](const QString &option) { return context.text(option).isEmpty(); });
+    if (modes.size() > 1)
+        return context.reportError(ExitUsage,
+                                   {Text::tr("%1 cannot be used with %2").arg(modes[0], modes[1])});
     const std::optional<ClusterWork> work = loadPlanWithNodes(context);
     if (!work)
         return;
@@ -161,10 +185,15 @@ void runStatus(CommandContext &context)
     const bool watches = context.hasFlag(u"--watch"_s);
     const ClusterDiagnosis diagnosis =
         watches ? watchCluster(monitor, interruption, context) : monitor.refresh();
-    if (!watches && !interruption.isStopRequested())
-        printStatus(diagnosis, context);
-    if (!diagnosis.isWorking())
+    const bool sendsEvent = context.hasFlag(u"--event"_s);
+    if (!diagnosis.isWorking() || (sendsEvent && interruption.isStopRequested()))
         context.exitCode = ExitIssuesFound;
+    if (watches || interruption.isStopRequested())
+        return;
+    if (sendsEvent)
+        printStatusWithEvent(diagnosis, monitor, options->isCancelled, context);
+    else
+        printStatus(diagnosis, context);
 }
 
 /// Returns true if `verify` asks the nodes. Otherwise it reads log files, as version 1.0 did.
@@ -231,16 +260,22 @@ Command statusCommand()
         planOption(),
         {u"--watch"_s, OptionKind::Flag,
          Text::tr("Keeps asking the nodes, and prints each change until you press Ctrl-C")},
+        {u"--event"_s, OptionKind::Flag,
+         Text::tr("Also sends a test event to each receiver, and reads it back")},
+        {u"--yes"_s, OptionKind::Flag,
+         Text::tr("With --event: deploys the test stream without asking")},
         logsOption(),
-        jsonOption(u"node, state, observedAt, members, issues"_s)};
+        jsonOption(u"node, state, observedAt, members, issues, event"_s)};
     return {
         u"status"_s,
         Text::tr("Shows whether the cluster is working, and if not, why not"),
         Text::tr("It asks each node over SSH, or directly if all installation folders are on "
                  "this computer and no SSH user is given. Exit code 1: a node is not running, "
-                 "or there is an error. With --logs, only an error in the logs counts."),
+                 "there is an error, or the test event has not passed. With --logs, only an error "
+                 "in the logs counts."),
         {u"das-setup status orders.dasplan --user admin"_s,
          u"das-setup status orders.dasplan --user admin --watch"_s,
+         u"das-setup status orders.dasplan --user admin --event"_s,
          u"das-setup status orders.dasplan --logs receiver1=receiver1.log analyzer1=analyzer1.log"_s},
         options + signInOptions(),
         runStatus};

@@ -7,6 +7,7 @@
 
 #include <QProcess>
 #include <QRegularExpression>
+#include <QScopedValueRollback>
 
 namespace das {
 
@@ -141,6 +142,12 @@ QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
         remoteCommands.append(remoteCommand(name, script(name),
                                             arguments + commonArguments(name) << u"--porcelain"_s));
     return runScripts(remoteCommands);
+}
+
+QList<NodeOutput> ClusterInspector::runToEnd(const QList<NodeCommandLine> &commands)
+{
+    const QScopedValueRollback<CancelCheck> neverCancelled(m_isCancelled, [] { return false; });
+    return run(commands);
 }
 
 QStringList ClusterInspector::commonArguments(const QString &name) const

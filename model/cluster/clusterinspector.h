@@ -30,7 +30,7 @@ struct NodeCommandLine {
     QStringList arguments; ///< The command and its own options.
 };
 
-/// Runs the commands of node.sh that change nothing, over SSH or on this computer, and without
+/// Runs the commands of node.sh that need no deployment, over SSH or on this computer, and without
 /// Ansible. The object refers to its constructor's arguments, which must outlive it.
 class ClusterInspector {
 public:
@@ -54,6 +54,8 @@ public:
                                     bool withSecrets = false);
     /// Runs the commands in parallel. The options of commonArguments() are added.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
+    /// Runs the commands like run(), but also after the user has cancelled.
+    QList<NodeOutput> runToEnd(const QList<NodeCommandLine> &commands);
 
     /// Returns the options that every command for `name` needs, and the installation folder.
     QStringList commonArguments(const QString &name) const;

@@ -30,7 +30,8 @@ const QString kScriptStart =
 
 /// The parts that even the short script has.
 const QString kCommonParts =
-    u"output owner common server links hosts backups history pack check undo service job keystore observe status"_s;
+    u"output owner common server links hosts backups history pack check undo service job "
+    "keystore observe status stream"_s;
 
 /// A node that starts for the first time waits until one of this many earlier nodes responds.
 constexpr qsizetype kEarlierMemberCount = 3;

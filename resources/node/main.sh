@@ -31,7 +31,7 @@ Exit codes: 0 done, 1 something is left to do, 2 refused without a change, 3 fai
 HELP
 }
 
-# These options are for deployments with Ansible. resources/node/README.md describes them and the commands lock, unlock and log.
+# These options are for deployments with Ansible. resources/node/README.md describes them and the commands lock, unlock, log and stream.
 # The function sets `word_count` to the number of words that it has used, or fails for an unknown option.
 read_deployment_option() {
     word_count=1
@@ -114,7 +114,7 @@ main() {
     case $command in
     help | -h | --help) print_help ;;
     snapshot) run_snapshot "$@" ;;
-    check | install | start | stop | restart | status | undo | service | lock | unlock | log)
+    check | install | start | stop | restart | status | undo | service | lock | unlock | log | stream)
         das_script=${das_script:-$(cat -- "$0")}
         read_options "$@"
         "run_$command"

@@ -1,0 +1,252 @@
+#include "cluster/eventclient.h"
+
+#include "support/oneline.h"
+#include "support/text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRegularExpression>
+#include <QtEndian>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qsizetype kMaxServerTextLength = 300;
+
+enum class BinaryRequest : char { SignIn = 0, SignOut = 1, Publish = 2 };
+
+struct BinaryReply {
+    enum Kind : char { Acknowledgement = 0, Exception = 1, Session = 2 };
+
+    Kind kind = Acknowledgement;
+    QByteArray text = {}; ///< The session ID, or the message of the exception.
+};
+
+template <typename Number>
+QByteArray bigEndianBytes(Number number)
+{
+    QByteArray bytes(sizeof(Number), '\0');
+    qToBigEndian(number, bytes.data());
+    return bytes;
+}
+
+QByteArray lengthOf(const QByteArray &bytes)
+{
+    return bigEndianBytes(qint32(bytes.size()));
+}
+
+QByteArray withLength(const QByteArray &bytes)
+{
+    return lengthOf(bytes) + bytes;
+}
+
+NodeResult<BinaryReply> readSession(ServerConnection &connection)
+{
+    return connection.read(4)
+        .and_then([&](const QByteArray &length) {
+            return connection.read(qFromBigEndian<qint32>(length.data()));
+        })
+        .map([](const QByteArray &id) {
+            return BinaryReply{BinaryReply::Session, id};
+        });
+}
+
+NodeResult<BinaryReply> readException(ServerConnection &connection)
+{
+    const NodeResult<QByteArray> lengths = connection.read(8);
+    if (!lengths)
+        return tl::unexpected(lengths.error());
+    return connection
+        .read(qFromBigEndian<qint32>(lengths->data())) // Skips the class name.
+        .and_then([&](const QByteArray &) {
+            return connection.read(qFromBigEndian<qint32>(lengths->data() + 4));
+        })
+        .map([](const QByteArray &text) {
+            return BinaryReply{BinaryReply::Exception, text};
+        });
+}
+
+/// Sends a request, and returns the reply if it is of the kind `expected` or an exception.
+NodeResult<BinaryReply> exchange(ServerConnection &connection, BinaryRequest request,
+                                 const QByteArray &body, BinaryReply::Kind expected)
+{
+    connection.write(char(request) + withLength(body));
+    const NodeResult<QByteArray> kind = connection.read(1);
+    if (!kind)
+        return tl::unexpected(kind.error());
+    if (kind->front() == BinaryReply::Exception)
+        return readException(connection);
+    if (kind->front() != expected)
+        return tl::unexpected(connection.unexpectedResponse());
+    return expected == BinaryReply::Session ? readSession(connection) : BinaryReply{};
+}
+
+void signOut(ServerConnection &connection, const QByteArray &session)
+{
+    // A failure does not matter, because the server discards an unused session after a while.
+    std::ignore = exchange(connection, BinaryRequest::SignOut, withLength(session),
+                           BinaryReply::Acknowledgement);
+}
+
+QByteArray encodeEvent(const QString &receiver, const QString &token)
+{
+    return bigEndianBytes(QDateTime::currentMSecsSinceEpoch()) +
+           withLength(QByteArray(kTestStreamName.data()) + ":1.0.0") +
+           withLength(receiver.toUtf8()) + withLength(token.toUtf8());
+}
+
+/// Parses any JSON value. QJsonDocument alone accepts only arrays and objects.
+QJsonValue parseJsonValue(const QByteArray &json)
+{
+    return QJsonDocument::fromJson('[' + json + ']').array().at(0);
+}
+
+} // namespace
+
+EventClient::EventClient(ServerIdentity server, QList<EffectivePort> ports,
+                         AdminCredentials credentials, CancelCheck isCancelled)
+    : m_server(std::move(server)),
+      m_ports(std::move(ports)),
+      m_credentials(std::move(credentials)),
+      m_isCancelled(std::move(isCancelled))
+{
+}
+
+NodeResult<bool> EventClient::canSignIn() const
+{
+    ServerConnection connection = connectionTo("binary.ssl"_L1);
+    return signIn(connection).map([&](const QByteArray &session) {
+        if (!session.isEmpty())
+            signOut(connection, session);
+        return !session.isEmpty();
+    });
+}
+
+NodeResult<> EventClient::send(const QString &receiver, const QString &token) const
+{
+    ServerConnection signInConnection = connectionTo("binary.ssl"_L1);
+    const NodeResult<QByteArray> session = signIn(signInConnection);
+    if (!session)
+        return tl::unexpected(session.error());
+    if (session->isEmpty())
+        return tl::unexpected(NodeFailure{Text::tr("The password is no longer accepted"),
+                                          Text::tr("Send the test event again")});
+    ServerConnection connection = connectionTo("binary"_L1);
+    const NodeResult<BinaryReply> reply = connection.open().and_then([&] {
+        return exchange(connection, BinaryRequest::Publish,
+                        withLength(*session) + bigEndianBytes(qint32(1)) +
+                            withLength(encodeEvent(receiver, token)),
+                        BinaryReply::Acknowledgement);
+    });
+    signOut(signInConnection, *session);
+    if (!reply)
+        return tl::unexpected(reply.error());
+    if (reply->kind == BinaryReply::Exception)
+        return tl::unexpected(
+            NodeFailure{Text::tr("%1 has refused the event: %2")
+                            .arg(connection.endpoint(), redacted(QString::fromUtf8(reply->text))),
+                        Text::tr("Read the server's log")});
+    return {};
+}
+
+NodeResult<bool> EventClient::isStored(const QString &token) const
+{
+    return request("GET /analytics/tables/" + QByteArray(kTestStreamName.data()), {},
+                   QJsonValue::Array)
+        .and_then([&](const QJsonValue &records) -> NodeResult<bool> {
+            for (const QJsonValueConstRef record : records.toArray()) {
+                const QJsonValue storedToken = record["values"_L1]["token"_L1];
+                if (!storedToken.isString())
+                    return tl::unexpected(connectionTo("https"_L1).unexpectedResponse());
+                if (storedToken == token)
+                    return true;
+            }
+            return false;
+        });
+}
+
+NodeResult<bool> EventClient::isIndexed(const QString &token) const
+{
+    const QJsonObject query{{u"tableName"_s, kTestStreamName},
+                            {u"query"_s, u"token:%1"_s.arg(token)}};
+    return request("POST /analytics/search_count",
+                   QJsonDocument(query).toJson(QJsonDocument::Compact), QJsonValue::Double)
+        .map([](const QJsonValue &count) { return count.toDouble() > 0; });
+}
+
+ServerConnection EventClient::connectionTo(QLatin1StringView portId) const
+{
+    const auto port = std::ranges::find(m_ports, QString(portId), &EffectivePort::id);
+    return {m_server, port == m_ports.end() ? 0 : port->number, m_isCancelled};
+}
+
+NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
+{
+    const QByteArray user = m_credentials.user.toUtf8();
+    const QByteArray password = m_credentials.password.toUtf8();
+    const NodeResult<BinaryReply> reply = connection.openEncrypted().and_then([&] {
+        return exchange(connection, BinaryRequest::SignIn,
+                        lengthOf(user) + lengthOf(password) + user + password,
+                        BinaryReply::Session);
+    });
+    if (!reply)
+        return tl::unexpected(reply.error());
+    if (reply->kind == BinaryReply::Session)
+        return reply->text;
+    if (reply->text == "wrong userName or password")
+        return QByteArray();
+    return tl::unexpected(
+        NodeFailure{Text::tr("%1 could not check the password: %2")
+                        .arg(connection.endpoint(), redacted(QString::fromUtf8(reply->text))),
+                    Text::tr("Read the server's log, and test its connection to the user store")});
+}
+
+NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, const QByteArray &body,
+                                            QJsonValue::Type type) const
+{
+    ServerConnection connection = connectionTo("https"_L1);
+    // With HTTP/1.0, the server sends the body in one piece and then closes the connection.
+    const NodeResult<QByteArray> response = connection.openEncrypted().and_then([&] {
+        const QString credentials = m_credentials.user + u':' + m_credentials.password;
+        connection.write(methodAndPath + " HTTP/1.0\r\nHost: " + connection.endpoint().toUtf8() +
+                         "\r\nAuthorization: Basic " + credentials.toUtf8().toBase64() +
+                         "\r\nAccept: application/json\r\nContent-Type: application/json" +
+                         "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" +
+                         body);
+        return connection.readToEnd();
+    });
+    if (!response)
+        return tl::unexpected(response.error());
+    static const QRegularExpression parts(uR"(\AHTTP/1\.\d (\d{3})\b.*?\r\n\r\n(.*))"_s,
+                                          QRegularExpression::DotMatchesEverythingOption);
+    const QRegularExpressionMatch match = parts.match(QString::fromUtf8(*response));
+    if (!match.hasMatch())
+        return tl::unexpected(connection.unexpectedResponse());
+    const QString status = match.captured(1);
+    const QJsonValue value = parseJsonValue(match.captured(2).toUtf8());
+    if (status == "200"_L1 && value.type() == type)
+        return value;
+    if (const QString message = value["message"_L1].toString(); !message.isEmpty())
+        return tl::unexpected(
+            NodeFailure{Text::tr("The REST API at %1 reports an error (HTTP status %2): %3")
+                            .arg(connection.endpoint(), status, redacted(message)),
+                        Text::tr("Read the server's log")});
+    return tl::unexpected(NodeFailure{
+        Text::tr("The REST API at %1 does not respond as expected (HTTP status %2)")
+            .arg(connection.endpoint(), status),
+        Text::tr("Check that the server has deployed analytics.war and accepts the administrator's "
+                 "password, or open the table %1 in the console's Data Explorer")
+            .arg(kTestStreamName)});
+}
+
+QString EventClient::redacted(QString text) const
+{
+    if (m_credentials.password != kDefaultAdminPassword)
+        text.replace(m_credentials.password, u"***"_s);
+    return oneLine(text.left(kMaxServerTextLength));
+}
+
+} // namespace das

@@ -1,0 +1,57 @@
+#pragma once
+
+/// \file
+/// The two protocols of the test event: the binary protocol of the receivers (facts: clients,
+/// binary protocol) and the REST API (facts: clients, rest api).
+
+#include "cluster/serverconnection.h"
+#include "profile/ports.h"
+
+#include <QJsonValue>
+
+namespace das {
+
+/// The name of the test stream and of its table, as resources/node/stream.sh deploys them.
+inline constexpr QLatin1StringView kTestStreamName{"DAS_SETUP_TEST"};
+/// The administrator's password in every product pack (facts: clients, web pages).
+inline constexpr QLatin1StringView kDefaultAdminPassword{"admin"};
+
+struct AdminCredentials {
+    QString user;
+    QString password;
+};
+
+/// Sends test events to one server, and reads them back from it. Each call blocks, and uses
+/// connections of its own. No failure contains a password other than the default one.
+class EventClient {
+public:
+    EventClient(ServerIdentity server, QList<EffectivePort> ports, AdminCredentials credentials,
+                CancelCheck isCancelled);
+
+    /// Signs in and out as a publisher. Returns false if the server refuses the credentials.
+    NodeResult<bool> canSignIn() const;
+    /// Sends one event of the test stream, and waits for its acknowledgement. `token` must consist
+    /// of lower-case letters and digits, so that the index treats it as one word.
+    NodeResult<> send(const QString &receiver, const QString &token) const;
+    /// Returns whether the event store has the event. Fails if the response does not tell.
+    NodeResult<bool> isStored(const QString &token) const;
+    /// Returns whether a search finds the event. Fails if the response does not tell.
+    NodeResult<bool> isIndexed(const QString &token) const;
+
+private:
+    ServerConnection connectionTo(QLatin1StringView portId) const;
+    /// Returns the session ID, or an empty one if the server refuses the credentials.
+    NodeResult<QByteArray> signIn(ServerConnection &connection) const;
+    /// Returns the value in a response of the REST API, which must be of `type`.
+    NodeResult<QJsonValue> request(const QByteArray &methodAndPath, const QByteArray &body,
+                                   QJsonValue::Type type) const;
+    /// Prepares a text of the server for a message.
+    QString redacted(QString text) const;
+
+    ServerIdentity m_server;
+    QList<EffectivePort> m_ports;
+    AdminCredentials m_credentials;
+    CancelCheck m_isCancelled;
+};
+
+} // namespace das

@@ -1,0 +1,61 @@
+#pragma once
+
+/// \file
+/// The steps of a test event and their results, as sendTestEvent() reports them.
+
+#include <QList>
+#include <QString>
+
+namespace das {
+
+/// The steps of a test event, in the order in which they happen.
+enum class HopKind : quint8 {
+    SignIn,       ///< DAS Setup signs in at a receiver, as a publisher does.
+    DeployStream, ///< The test stream is written to a node, or reaches it through Subversion.
+    Send,         ///< A receiver acknowledges the event.
+    Store,        ///< The REST API returns the event from the event store.
+    Index,        ///< A search through the REST API finds the event.
+    CleanUp,      ///< The files of the test stream are removed from a node.
+};
+
+enum class HopOutcome : quint8 {
+    Running, ///< Appears only in TestEventOptions::reportHop, never in the result.
+    Passed,
+    Failed,
+    /// The REST API did not respond as expected, so the event may or may not have arrived.
+    NotReadBack,
+    Skipped, ///< The step was not tried. The message says why.
+};
+
+/// One step of a test event on one node. All texts are translated.
+struct EventHop {
+    HopKind kind = HopKind::SignIn;
+    /// The node that was contacted. For Store and Index it is the node whose REST API was asked.
+    QString node = {};
+    /// The receiver to which the event was sent. Empty for DeployStream and CleanUp.
+    QString receiver = {};
+    HopOutcome outcome = HopOutcome::Running;
+    /// The duration of the step. For Store and Index it is the time since sending began.
+    qint64 milliseconds = 0;
+    QString message = {}; ///< States what was observed, or for Running what is being done.
+    QString remedy = {};  ///< Says what to do. Empty if the step has passed.
+};
+
+/// Returns the untranslated names for JSON, such as "sign-in" and "not-read-back".
+QString hopKindName(HopKind kind);
+QString hopOutcomeName(HopOutcome outcome);
+/// Returns the translated name of a step, such as "Sign in".
+QString hopTitle(HopKind kind);
+
+struct TestEventResult {
+    /// The steps in the order in which they ended. The steps after a failure are left out.
+    QList<EventHop> hops = {};
+    /// True if the event of every receiver was stored and found, and the stream was removed.
+    bool hasPassed = false;
+    QString summary = {}; ///< The result as one translated sentence.
+};
+
+/// Judges the steps of a test. `wasCancelled` is true if further steps may be missing.
+TestEventResult testEventResultOf(const QList<EventHop> &hops, bool wasCancelled);
+
+} // namespace das

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "cluster/testevent.h"
+
+#include <QElapsedTimer>
+
+namespace das {
+
+/// Times, collects and reports the steps of one test event. It refers to the options, which must
+/// outlive it.
+class HopLog {
+public:
+    explicit HopLog(const TestEventOptions &options) : m_options(options) {}
+
+    /// Sets the moment from which the times of the next steps are measured.
+    void restartClock() { m_clock.start(); }
+    void begin(EventHop hop, const QString &activity) const;
+    /// Records the end of a step. A step that fails after the user has cancelled counts as skipped.
+    void end(EventHop hop, HopOutcome outcome, const NodeFailure &texts);
+    void pass(const EventHop &hop, const QString &text) { end(hop, HopOutcome::Passed, {text}); }
+    TestEventResult result() const { return testEventResultOf(m_hops, isCancelled()); }
+
+    bool isCancelled() const { return m_options.isCancelled && m_options.isCancelled(); }
+    /// Calls `isDone` until it returns true, the time is over or the user cancels. A `timeout` of
+    /// zero allows one call.
+    void poll(std::chrono::seconds timeout, const std::function<bool()> &isDone) const;
+
+private:
+    const TestEventOptions &m_options;
+    QElapsedTimer m_clock;
+    QList<EventHop> m_hops;
+};
+
+} // namespace das

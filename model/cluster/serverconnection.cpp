@@ -1,0 +1,166 @@
+#include "cluster/serverconnection.h"
+
+#include "support/text.h"
+
+#include <QCryptographicHash>
+#include <QEventLoop>
+#include <QNetworkProxy>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr std::chrono::seconds kExchangeTimeout{30};
+constexpr std::chrono::milliseconds kCancelCheckInterval{100};
+constexpr int kCloseTimeoutMs = 1000;
+constexpr qint64 kMaxResponseBytes = 1 << 20;
+
+} // namespace
+
+ServerConnection::ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled)
+    : m_server(std::move(server)),
+      m_port(port),
+      m_isCancelled(std::move(isCancelled)),
+      m_deadline(kExchangeTimeout)
+{
+    m_socket.setProxy(QNetworkProxy::NoProxy);
+    m_socket.setReadBufferSize(kMaxResponseBytes);
+}
+
+/// Closes the connection in an orderly way, because a receiver logs an error otherwise.
+ServerConnection::~ServerConnection()
+{
+    if (m_socket.state() != QAbstractSocket::ConnectedState)
+        return;
+    m_socket.disconnectFromHost();
+    if (m_socket.state() != QAbstractSocket::UnconnectedState)
+        m_socket.waitForDisconnected(kCloseTimeoutMs);
+}
+
+NodeResult<> ServerConnection::open()
+{
+    m_socket.connectToHost(m_server.address, quint16(m_port));
+    if (waitUntil([this] { return m_socket.state() == QAbstractSocket::ConnectedState; }))
+        return {};
+    if (m_socket.error() == QAbstractSocket::ConnectionRefusedError)
+        return tl::unexpected(NodeFailure{
+            Text::tr("%1 refuses the connection").arg(endpoint()),
+            Text::tr("Check that the server has finished starting, that its port offset is the one "
+                     "in the plan, and that no firewall rejects the port")});
+    const bool isSilent = m_socket.state() != QAbstractSocket::UnconnectedState;
+    return tl::unexpected(NodeFailure{
+        Text::tr("This computer cannot connect to %1: %2")
+            .arg(endpoint(), isSilent ? Text::tr("no response") : m_socket.errorString()),
+        Text::tr("Open port %1 for this computer in the firewall, or send the test event from a "
+                 "computer in the network of the nodes. The event does not use the SSH jump host")
+            .arg(m_port)});
+}
+
+NodeResult<> ServerConnection::openEncrypted()
+{
+    if (const NodeResult<> opened = open(); !opened)
+        return opened;
+    m_socket.setPeerVerifyMode(QSslSocket::QueryPeer); // checkCertificate() verifies the peer.
+    m_socket.startClientEncryption();
+    if (waitUntil([this] { return m_socket.isEncrypted(); }))
+        return checkCertificate();
+    if (m_socket.state() != QAbstractSocket::UnconnectedState)
+        return tl::unexpected(missingResponse());
+    return tl::unexpected(NodeFailure{
+        Text::tr("The TLS handshake with %1 has failed: %2")
+            .arg(endpoint(), m_socket.errorString()),
+        Text::tr("Check that the server listens on this port, and that it offers TLS 1.2")});
+}
+
+NodeResult<> ServerConnection::checkCertificate() const
+{
+    const QSslCertificate presented = m_socket.peerCertificate();
+    const auto isTrustedFor = [this](const QString &name) {
+        return !name.isEmpty() &&
+               QSslCertificate::verify(m_socket.peerCertificateChain(), name).isEmpty();
+    };
+    if (!presented.isNull() && (presented.toDer() == m_server.certificate ||
+                                std::ranges::any_of(m_server.names, isTrustedFor)))
+        return {};
+    const QString fingerprint =
+        QString::fromLatin1(presented.digest(QCryptographicHash::Sha256).toHex(':').toUpper());
+    if (m_server.certificate.isEmpty())
+        return tl::unexpected(NodeFailure{
+            Text::tr("The password was not sent to %1, because this computer does not trust its "
+                     "certificate (SHA-256 %2), and the node's keystore could not be read")
+                .arg(endpoint(), fingerprint),
+            Text::tr("Use a keystore in the JKS format, or a certificate that this computer trusts "
+                     "for the node's address or host name")});
+    return tl::unexpected(NodeFailure{
+        Text::tr("The password was not sent to %1, because its certificate (SHA-256 %2) is not the "
+                 "one in the node's keystore, and this computer does not trust it")
+            .arg(endpoint(), fingerprint),
+        Text::tr("If the keystore was replaced, restart the server. Otherwise check which program "
+                 "responds on this port")});
+}
+
+void ServerConnection::write(const QByteArray &bytes)
+{
+    m_socket.write(bytes);
+}
+
+NodeResult<QByteArray> ServerConnection::read(qint64 size)
+{
+    if (size < 0 || size > kMaxResponseBytes)
+        return tl::unexpected(unexpectedResponse());
+    if (!waitUntil([&] { return m_socket.bytesAvailable() >= size; }))
+        return tl::unexpected(missingResponse());
+    return m_socket.read(size);
+}
+
+NodeResult<QByteArray> ServerConnection::readToEnd()
+{
+    if (waitUntil([this] { return m_socket.bytesAvailable() >= kMaxResponseBytes; }))
+        return tl::unexpected(unexpectedResponse());
+    if (m_socket.state() != QAbstractSocket::UnconnectedState || m_socket.bytesAvailable() == 0)
+        return tl::unexpected(missingResponse());
+    return m_socket.readAll();
+}
+
+QString ServerConnection::endpoint() const
+{
+    return u"%1:%2"_s.arg(m_server.address, QString::number(m_port));
+}
+
+NodeFailure ServerConnection::unexpectedResponse() const
+{
+    return {Text::tr("%1 does not respond in the expected protocol").arg(endpoint()),
+            Text::tr("Check the node's port offset, and which program listens on this port")};
+}
+
+NodeFailure ServerConnection::missingResponse() const
+{
+    return {m_socket.state() == QAbstractSocket::UnconnectedState
+                ? Text::tr("%1 has closed the connection without a response").arg(endpoint())
+                : Text::tr("%1 has not responded within %2 s")
+                      .arg(endpoint(), QString::number(kExchangeTimeout.count())),
+            Text::tr("Read the server's log, and check the load of its host")};
+}
+
+bool ServerConnection::waitUntil(const std::function<bool()> &isDone)
+{
+    QEventLoop loop;
+    QTimer timer;
+    QObject::connect(&timer, &QTimer::timeout, &loop, &QEventLoop::quit);
+    QObject::connect(&m_socket, &QSslSocket::stateChanged, &loop, &QEventLoop::quit);
+    QObject::connect(&m_socket, &QSslSocket::encrypted, &loop, &QEventLoop::quit);
+    QObject::connect(&m_socket, &QSslSocket::readyRead, &loop, &QEventLoop::quit);
+    timer.start(kCancelCheckInterval);
+    while (!isDone()) {
+        if (m_socket.state() == QAbstractSocket::UnconnectedState || m_deadline.hasExpired() ||
+            m_isCancelled())
+            return false;
+        loop.exec();
+    }
+    return true;
+}
+
+} // namespace das

@@ -1,0 +1,250 @@
+#include "cluster/testevent.h"
+
+#include "cluster/eventclient.h"
+#include "cluster/teststream.h"
+#include "pack/packfiles.h"
+#include "support/text.h"
+
+#include <QUuid>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// One call of sendTestEvent().
+class TestEventRun {
+public:
+    TestEventRun(ClusterMonitor &monitor, const TestEventOptions &options)
+        : m_monitor(monitor),
+          m_plan(monitor.work().plan),
+          m_options(options),
+          m_credentials{u"admin"_s,
+                        options.password.isEmpty() ? kDefaultAdminPassword : options.password},
+          m_usesDefaultPassword(options.password.isEmpty())
+    {
+    }
+
+    TestEventResult run();
+
+private:
+    QStringList signInAtReceivers();
+    void readAdministratorName(const QString &node);
+    NodeResult<bool> signIn(const QString &receiver);
+    NodeFailure accessDenied() const;
+
+    void followEvent(const QString &receiver);
+    bool waitForStore(const EventHop &hop, const QString &token);
+    void waitForIndex(const EventHop &hop, const QString &token);
+    NodeResult<bool> waitForArrival(std::chrono::seconds timeout,
+                                    const std::function<NodeResult<bool>()> &hasArrived) const;
+
+    QStringList runningNodesWith(Role role) const;
+    EventClient clientFor(const QString &node) const;
+
+    ClusterMonitor &m_monitor;
+    const ClusterPlan &m_plan;
+    const TestEventOptions &m_options;
+    AdminCredentials m_credentials;
+    bool m_usesDefaultPassword;
+    HopLog m_log{m_options};
+};
+
+TestEventResult TestEventRun::run()
+{
+    const QStringList signedIn = signInAtReceivers();
+    TestStream stream(m_monitor, runningNodesWith(Role::Receiver), m_options, m_log);
+    if (!signedIn.isEmpty() && !m_log.isCancelled() && stream.mayDeploy()) {
+        for (const QString &receiver : stream.deploy()) {
+            if (signedIn.contains(receiver) && !m_log.isCancelled())
+                followEvent(receiver);
+        }
+        stream.cleanUp();
+    }
+    return m_log.result();
+}
+
+/// Returns the receivers that accept the password.
+QStringList TestEventRun::signInAtReceivers()
+{
+    const QStringList running = runningNodesWith(Role::Receiver);
+    if (!running.isEmpty())
+        readAdministratorName(running.first());
+    QStringList signedIn;
+    for (const NodePlan &receiver : m_plan.nodesWith(Role::Receiver)) {
+        const EventHop hop{HopKind::SignIn, receiver.id, receiver.id};
+        const NodeState *state = m_monitor.state().find(receiver.id);
+        m_log.restartClock();
+        if (state == nullptr || state->failure) {
+            m_log.end(hop, HopOutcome::Skipped,
+                      {Text::tr("The node could not be inspected, so its certificate is unknown"),
+                       state == nullptr ? QString() : state->failure->remedy});
+        } else if (!state->isRunning()) {
+            m_log.end(hop, HopOutcome::Failed,
+                      {Text::tr("The server is stopped"), Text::tr("Start it")});
+        } else if (const NodeResult<bool> isAccepted = signIn(receiver.id); !isAccepted) {
+            m_log.end(hop, HopOutcome::Failed, isAccepted.error());
+        } else if (*isAccepted) {
+            m_log.pass(hop, Text::tr("Signed in as %1").arg(m_credentials.user));
+            signedIn.append(receiver.id);
+        } else {
+            m_log.end(hop, HopOutcome::Failed, accessDenied());
+            break; // Further attempts could lock the user out.
+        }
+        if (m_log.isCancelled())
+            break;
+    }
+    return signedIn;
+}
+
+/// Keeps the default name if user-mgt.xml cannot be read. Each message states the name in use.
+void TestEventRun::readAdministratorName(const QString &node)
+{
+    const NodeOutput output = m_monitor.inspector().takeSnapshots({node}, {}).first();
+    const Result<QList<Snapshot>> snapshots = readSnapshots(output.output, node);
+    if (!snapshots || snapshots->isEmpty())
+        return;
+    PackFiles files(snapshots->first(), *m_monitor.work().profile);
+    if (const QString name = files.value(u"admin.name"_s).text.trimmed(); !name.isEmpty())
+        m_credentials.user = name;
+}
+
+NodeResult<bool> TestEventRun::signIn(const QString &receiver)
+{
+    m_log.begin({HopKind::SignIn, receiver, receiver},
+                Text::tr("Signing in as %1").arg(m_credentials.user));
+    NodeResult<bool> isAccepted = clientFor(receiver).canSignIn();
+    if (!isAccepted || *isAccepted || !m_usesDefaultPassword || !m_options.askPassword)
+        return isAccepted;
+    const QString password = m_options.askPassword(m_credentials.user).value_or(QString());
+    if (password.isEmpty())
+        return false;
+    m_credentials.password = password;
+    m_usesDefaultPassword = false;
+    m_log.restartClock();
+    return clientFor(receiver).canSignIn();
+}
+
+NodeFailure TestEventRun::accessDenied() const
+{
+    if (m_usesDefaultPassword)
+        return {Text::tr("Access denied for %1 with the default password").arg(m_credentials.user),
+                Text::tr("Enter the administrator's password (%1)").arg(kAdminPasswordName)};
+    return {Text::tr("Access denied for %1").arg(m_credentials.user),
+            Text::tr("Check the administrator's password (%1), and that this user has the "
+                     "permission to publish events")
+                .arg(kAdminPasswordName)};
+}
+
+void TestEventRun::followEvent(const QString &receiver)
+{
+    const QString token = QUuid::createUuid().toString(QUuid::Id128);
+    const EventHop hop{HopKind::Send, receiver, receiver};
+    m_log.restartClock();
+    m_log.begin(hop, Text::tr("Sending the event"));
+    if (const NodeResult<> sent = clientFor(receiver).send(receiver, token); !sent) {
+        m_log.end(hop, HopOutcome::Failed, sent.error());
+        return;
+    }
+    m_log.pass(hop, Text::tr("The server has acknowledged the event"));
+    const QString reader = runningNodesWith(Role::Dashboard).value(0, receiver);
+    if (waitForStore({HopKind::Store, reader, receiver}, token) &&
+        !m_plan.nodesWith(Role::Indexer).isEmpty())
+        waitForIndex({HopKind::Index, reader, receiver}, token);
+}
+
+bool TestEventRun::waitForStore(const EventHop &hop, const QString &token)
+{
+    m_log.begin(hop, Text::tr("Reading the event of %1 from the event store").arg(hop.receiver));
+    const EventClient client = clientFor(hop.node);
+    const NodeResult<bool> isStored =
+        waitForArrival(m_options.arrivalTimeout, [&] { return client.isStored(token); });
+    if (!isStored)
+        m_log.end(hop, HopOutcome::NotReadBack, isStored.error());
+    else if (*isStored)
+        m_log.pass(hop, Text::tr("The event store has the event of %1").arg(hop.receiver));
+    else
+        m_log.end(
+            hop, HopOutcome::Failed,
+            {Text::tr("%1 has acknowledged the event, but the event store does not have it after "
+                      "%2 s")
+                 .arg(hop.receiver, QString::number(m_options.arrivalTimeout.count())),
+             Text::tr("Read the logs of the receivers, test their connection to the event store, "
+                      "and check that %1 uses the same event store")
+                 .arg(hop.node)});
+    return isStored.value_or(false);
+}
+
+void TestEventRun::waitForIndex(const EventHop &hop, const QString &token)
+{
+    m_log.begin(hop, Text::tr("Searching for the event of %1").arg(hop.receiver));
+    const bool areAllStopped =
+        std::ranges::all_of(m_plan.nodesWith(Role::Indexer), [this](const NodePlan &node) {
+            const NodeState *state = m_monitor.state().find(node.id);
+            return state != nullptr && !state->failure && !state->isRunning();
+        });
+    const EventClient client = clientFor(hop.node);
+    const NodeResult<bool> isFound =
+        waitForArrival(areAllStopped ? std::chrono::seconds(0) : m_options.arrivalTimeout,
+                       [&] { return client.isIndexed(token); });
+    const QString startIndexers = Text::tr("Start the indexers. All of them are stopped");
+    if (!isFound)
+        m_log.end(hop, HopOutcome::NotReadBack,
+                  {isFound.error().cause, areAllStopped ? startIndexers : isFound.error().remedy});
+    else if (*isFound)
+        m_log.pass(hop, Text::tr("A search finds the event of %1").arg(hop.receiver));
+    else
+        m_log.end(
+            hop, HopOutcome::Failed,
+            {Text::tr("The event of %1 is stored, but a search does not find it").arg(hop.receiver),
+             areAllStopped ? startIndexers
+                           : Text::tr("Restart an indexer that has dropped out of its group. If "
+                                      "the indexers have a backlog, test again later")});
+}
+
+/// A failure ends the wait, because the server logs an error for each request that fails.
+NodeResult<bool>
+TestEventRun::waitForArrival(std::chrono::seconds timeout,
+                             const std::function<NodeResult<bool>()> &hasArrived) const
+{
+    NodeResult<bool> result = false;
+    m_log.poll(timeout, [&] {
+        result = hasArrived();
+        return result.value_or(true);
+    });
+    return result;
+}
+
+QStringList TestEventRun::runningNodesWith(Role role) const
+{
+    QStringList nodes;
+    for (const NodePlan &node : m_plan.nodesWith(role)) {
+        const NodeState *state = m_monitor.state().find(node.id);
+        if (state != nullptr && state->isRunning())
+            nodes.append(node.id);
+    }
+    return nodes;
+}
+
+EventClient TestEventRun::clientFor(const QString &node) const
+{
+    const NodePlan &planned = *m_plan.node(node);
+    const auto entry = std::ranges::find(m_plan.hosts, planned.ip, &HostEntry::name);
+    return {
+        {.address = entry == m_plan.hosts.end() ? planned.ip : entry->address,
+         .certificate = m_monitor.state().find(node)->certificate.value_or(ServerCertificate()).der,
+         .names = {planned.ip, planned.hostName, planned.managementHostName}},
+        effectivePorts(*m_monitor.work().profile, m_plan, planned),
+        m_credentials,
+        [this] { return m_log.isCancelled(); }};
+}
+
+} // namespace
+
+TestEventResult sendTestEvent(ClusterMonitor &monitor, const TestEventOptions &options)
+{
+    return TestEventRun(monitor, options).run();
+}
+
+} // namespace das

@@ -1,0 +1,178 @@
+#include "cluster/teststream.h"
+
+#include "cluster/eventclient.h"
+#include "support/oneline.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
+                       const TestEventOptions &options, HopLog &log)
+    : m_monitor(monitor),
+      m_options(options),
+      m_log(log),
+      m_receivers(std::move(receivers)),
+      m_writers(m_receivers)
+{
+    const ClusterPlan &plan = monitor.work().plan;
+    const DeploymentSyncPlan &sync = plan.deploymentSync;
+    if (sync.kind == SyncKind::Svn && plan.node(sync.autoCommitNode) != nullptr)
+        m_writers = QStringList{sync.autoCommitNode};
+}
+
+bool TestStream::mayDeploy()
+{
+    const EventHop hop{HopKind::DeployStream, m_writers.first()};
+    const NodeState *state = m_monitor.state().find(m_writers.first());
+    if (state == nullptr || !state->isRunning()) {
+        m_log.restartClock();
+        m_log.end(
+            hop, HopOutcome::Failed,
+            {Text::tr("This node commits the artifacts to Subversion, and was not seen running"),
+             Text::tr("Start it, because only this node can deploy the test stream")});
+        return false;
+    }
+    const QString question =
+        Text::tr("The test needs the stream %1. Its three files are written to %2 and removed "
+                 "afterwards. No server restarts. The table %1 stays in the event store, with one "
+                 "record for each receiver. Deploy the test stream?")
+            .arg(kTestStreamName, m_writers.join(u", "_s));
+    if (m_options.confirmDeployment && m_options.confirmDeployment(question) &&
+        !m_log.isCancelled())
+        return true;
+    m_log.restartClock();
+    m_log.end(hop, HopOutcome::Skipped, {Text::tr("Deploying the test stream was not confirmed")});
+    return false;
+}
+
+QStringList TestStream::deploy()
+{
+    m_log.restartClock();
+    for (const QString &node : std::as_const(m_receivers))
+        m_log.begin({HopKind::DeployStream, node}, Text::tr("Waiting for the test stream"));
+    removeEarlierStream();
+    const QList<NodeOutput> outputs =
+        m_log.isCancelled() ? QList<NodeOutput>() : changeFiles(u"--install"_s);
+    QStringList unwritten;
+    for (qsizetype i = 0; i < outputs.size(); ++i) {
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
+            m_log.end({HopKind::DeployStream, m_writers[i]}, HopOutcome::Failed, *failure);
+            unwritten.append(m_writers[i]);
+        }
+    }
+    if (unwritten.isEmpty())
+        return waitForStream();
+    for (const QString &node : std::as_const(m_receivers)) {
+        if (!unwritten.contains(node))
+            m_log.end(
+                {HopKind::DeployStream, node}, HopOutcome::Skipped,
+                {Text::tr("The test stream could not be written to %1").arg(unwritten.first())});
+    }
+    return {};
+}
+
+/// A server notices only after a while that the stream of an earlier test was removed. Its log
+/// would report that stream as deployed, and it could then remove it while an event is on its way.
+void TestStream::removeEarlierStream()
+{
+    const auto isRemovedEverywhere = [&] {
+        return std::ranges::all_of(
+            inspect(m_receivers), [](const State &state) { return state.deployed == State::None; });
+    };
+    if (isRemovedEverywhere())
+        return;
+    changeFiles(u"--undo"_s); // cleanUp() reports a failure.
+    m_log.poll(m_options.deploymentTimeout, isRemovedEverywhere);
+}
+
+QStringList TestStream::waitForStream()
+{
+    QStringList waiting = m_receivers;
+    QStringList deployed;
+    QHash<QString, State> lastStates;
+    m_log.poll(m_options.deploymentTimeout, [&] {
+        const QStringList asked = waiting;
+        const QList<State> states = inspect(asked);
+        for (qsizetype i = 0; i < asked.size(); ++i) {
+            const EventHop hop{HopKind::DeployStream, asked[i]};
+            lastStates.insert(asked[i], states[i]);
+            if (const std::optional<NodeFailure> &failure = states[i].failure) {
+                m_log.end(hop, HopOutcome::Failed, *failure);
+                waiting.removeOne(asked[i]);
+            } else if (states[i].deployed == State::All) {
+                m_log.pass(hop,
+                           Text::tr("The server has deployed the stream %1").arg(kTestStreamName));
+                waiting.removeOne(asked[i]);
+                deployed.append(asked[i]);
+            }
+        }
+        return waiting.isEmpty();
+    });
+    for (const QString &node : std::as_const(waiting))
+        m_log.end({HopKind::DeployStream, node}, HopOutcome::Failed,
+                  streamNotDeployed(node, lastStates.value(node)));
+    return deployed;
+}
+
+NodeFailure TestStream::streamNotDeployed(const QString &receiver, const State &state) const
+{
+    const QString cause = Text::tr("The log does not show within %1 s that the test stream is "
+                                   "deployed")
+                              .arg(m_options.deploymentTimeout.count());
+    if (!state.lastError.isEmpty())
+        return {cause, Text::tr("Read the log at this line: %1").arg(oneLine(state.lastError))};
+    if (state.deployed == State::None && !m_writers.contains(receiver))
+        return {cause, Text::tr("Check that %1 commits to Subversion, and that %2 updates from it")
+                           .arg(m_writers.first(), receiver)};
+    return {cause, Text::tr("Check that the server has finished starting, and that it logs "
+                            "messages of the level INFO")};
+}
+
+void TestStream::cleanUp()
+{
+    m_log.restartClock();
+    for (const QString &node : std::as_const(m_writers))
+        m_log.begin({HopKind::CleanUp, node}, Text::tr("Removing the test stream"));
+    const QList<NodeOutput> outputs = changeFiles(u"--undo"_s);
+    for (qsizetype i = 0; i < m_writers.size(); ++i) {
+        const EventHop hop{HopKind::CleanUp, m_writers[i]};
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure)
+            m_log.end(hop, HopOutcome::Failed,
+                      {failure->cause, Text::tr("Delete the three files named %1 below "
+                                                "repository/deployment/server on this node")
+                                           .arg(kTestStreamName)});
+        else
+            m_log.pass(hop, Text::tr("The files of the test stream are removed"));
+    }
+}
+
+QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
+{
+    QList<NodeCommandLine> commands;
+    for (const QString &node : nodes)
+        commands.append({node, {u"stream"_s}});
+    QList<State> states;
+    for (const NodeOutput &output : m_monitor.inspector().run(commands)) {
+        const QList<PorcelainLine> lines = parsePorcelain(output.output);
+        const QString deployed = porcelainValues(lines, "deployed"_L1).value(0);
+        states.append({.failure = output.failure,
+                       .deployed = deployed == "all"_L1    ? State::All
+                                   : deployed == "some"_L1 ? State::Some
+                                                           : State::None,
+                       .lastError = porcelainValues(lines, "log"_L1).value(0)});
+    }
+    return states;
+}
+
+/// Writing cannot be cancelled either, so that the removal never overtakes it.
+QList<NodeOutput> TestStream::changeFiles(const QString &option)
+{
+    QList<NodeCommandLine> commands;
+    for (const QString &node : std::as_const(m_writers))
+        commands.append({node, {u"stream"_s, option}});
+    return m_monitor.inspector().runToEnd(commands);
+}
+
+} // namespace das

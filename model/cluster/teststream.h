@@ -1,0 +1,48 @@
+#pragma once
+
+#include "cluster/hoplog.h"
+
+namespace das {
+
+/// Deploys and removes the stream of the test event with `node.sh stream`, and records these steps
+/// in a HopLog. The object refers to its constructor's arguments, which must outlive it.
+class TestStream {
+public:
+    /// `receivers` are the running receivers. All of them need the stream, because a standby
+    /// receiver passes its events to the active one.
+    TestStream(ClusterMonitor &monitor, QStringList receivers, const TestEventOptions &options,
+               HopLog &log);
+
+    /// Returns true if the stream can be deployed and the user agrees.
+    bool mayDeploy();
+    /// Writes the files, and returns the receivers that have deployed them.
+    QStringList deploy();
+    /// Removes the files, even if the user has cancelled.
+    void cleanUp();
+
+private:
+    /// Tells how many of the three files a server has deployed, according to its log.
+    struct State {
+        enum Deployed : quint8 { None, Some, All };
+
+        std::optional<NodeFailure> failure = {}; ///< Set if the node could not be asked.
+        Deployed deployed = None;
+        QString lastError = {}; ///< The last error in the log that names the stream.
+    };
+
+    QList<State> inspect(const QStringList &nodes);
+    QList<NodeOutput> changeFiles(const QString &option);
+    void removeEarlierStream();
+    QStringList waitForStream();
+    NodeFailure streamNotDeployed(const QString &receiver, const State &state) const;
+
+    ClusterMonitor &m_monitor;
+    const TestEventOptions &m_options;
+    HopLog &m_log;
+    QStringList m_receivers;
+    /// The nodes that get the files. A node that only reads the event needs none
+    /// (facts: clients, test stream).
+    QStringList m_writers;
+};
+
+} // namespace das

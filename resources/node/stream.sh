@@ -1,0 +1,95 @@
+# The command "stream", which deploys and removes the stream of the test event (facts: clients, test stream).
+# model/cluster/teststream.cpp calls it, and model/cluster/eventclient.cpp sends events with these attributes.
+
+stream=DAS_SETUP_TEST
+stream_files="eventstreams/${stream}_1.0.0.json eventsink/$stream.xml eventreceivers/$stream.xml"
+
+# The receiver's name is the primary key, so the table never has more than one record for each receiver.
+print_stream_file() { # PATH
+    case $1 in
+    eventstreams/*) cat <<FILE ;;
+{
+  "name": "$stream",
+  "version": "1.0.0",
+  "description": "The test event of DAS Setup. You can delete this stream.",
+  "payloadData": [{"name": "receiver", "type": "STRING"}, {"name": "token", "type": "STRING"}]
+}
+FILE
+    eventsink/*) cat <<FILE ;;
+<EventStoreConfiguration>
+    <Source><StreamId>$stream:1.0.0</StreamId></Source>
+    <RecordStoreName>EVENT_STORE</RecordStoreName>
+    <TableSchema>
+        <ColumnDefinition>
+            <Name>receiver</Name><Type>STRING</Type><IsPrimaryKey>true</IsPrimaryKey><EnableIndexing>false</EnableIndexing>
+        </ColumnDefinition>
+        <ColumnDefinition>
+            <Name>token</Name><Type>STRING</Type><IsPrimaryKey>false</IsPrimaryKey><EnableIndexing>true</EnableIndexing>
+        </ColumnDefinition>
+    </TableSchema>
+</EventStoreConfiguration>
+FILE
+    eventreceivers/*) cat <<FILE ;;
+<eventReceiver name="$stream" statistics="disable" trace="disable" xmlns="http://wso2.org/carbon/eventreceiver">
+    <from eventAdapterType="wso2event"/>
+    <mapping customMapping="disable" type="wso2event"/>
+    <to streamName="$stream" version="1.0.0"/>
+</eventReceiver>
+FILE
+    esac
+}
+
+# Each file is written outside of the folder that the server watches, so that it never deploys or commits a partial file.
+install_stream() {
+    artifacts=$server_home/repository/deployment/server
+    partial=${artifacts%/*}/das-setup-stream.$$
+    [ -d "$artifacts" ] || refuse "$artifacts is missing"
+    for path in $stream_files; do
+        [ ! -e "$artifacts/$path" ] || continue # Several nodes can share the folder.
+        if ! reason=$({ mkdir -p -- "$artifacts/${path%/*}" && print_stream_file "$path" >"$partial" &&
+            mv -- "$partial" "$artifacts/$path"; } 2>&1); then
+            rm -f -- "$partial"
+            complain "$artifacts/$path could not be written: ${reason##*: }"
+            return 3
+        fi
+    done
+}
+
+remove_stream() {
+    exit_code=0
+    for path in $stream_files; do
+        file=$server_home/repository/deployment/server/$path
+        if ! reason=$(rm -f -- "$file" 2>&1); then
+            complain "$file could not be deleted: ${reason##*: }"
+            exit_code=3
+        fi
+    done
+    return "$exit_code"
+}
+
+# Prints how many of the three files the server's last run has deployed, and its last error about them.
+print_stream_state() {
+    [ -r "$log_file" ] || refuse "$log_file cannot be read"
+    grep -a -F -e "$stream" -e 'Starting WSO2 Carbon...' "$log_file" | awk '
+        /Starting WSO2 Carbon/ { stream = sink = receiver = 0; error = "" }
+        /Stream definition is deployed successfully/ { stream = 1 }
+        /Stream Definition was undeployed successfully/ { stream = 0; error = "" }
+        /Deployed successfully analytics event store/ { sink = 1 }
+        /Undeploying analytics event store/ { sink = 0 }
+        /successfully deployed and in active state/ { receiver = 1 }
+        /Event Receiver undeployed successfully|in inactive state/ { receiver = 0 }
+        / ERROR / { error = $0 }
+        END {
+            print "deployed=" (stream && sink && receiver ? "all" : stream || sink || receiver ? "some" : "none")
+            if (error != "") print "log=" substr(error, 1, 400)
+        }'
+}
+
+run_stream() {
+    find_home
+    case $file_action in
+    install) call_as_owner install_stream ;;
+    undo) call_as_owner remove_stream ;;
+    *) call_as_owner print_stream_state ;;
+    esac
+}

@@ -1,0 +1,398 @@
+#include "cluster/testevent.h"
+#include "plan/planjson.h"
+#include "profile/profilecatalog.h"
+#include "support/clirun.h"
+#include "support/samplehomes.h"
+#include "support/standinreceiver.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRandomGenerator>
+#include <QScopeGuard>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <unistd.h>
+
+#include <map>
+
+namespace das {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+const QString kPassword = u"s3cret: pässword"_s;
+
+/// Returns "KIND NODE OUTCOME" for each step.
+QStringList stepsOf(const TestEventResult &result)
+{
+    QStringList steps;
+    for (const EventHop &hop : result.hops)
+        steps.append(
+            u"%1 %2 %3"_s.arg(hopKindName(hop.kind), hop.node, hopOutcomeName(hop.outcome)));
+    return steps;
+}
+
+EventHop firstUnpassedHop(const TestEventResult &result)
+{
+    const auto hop = std::ranges::find_if(
+        result.hops, [](const EventHop &each) { return each.outcome != HopOutcome::Passed; });
+    return hop == result.hops.end() ? EventHop() : *hop;
+}
+
+QString firstUnpassedStep(const TestEventResult &result)
+{
+    return stepsOf({{firstUnpassedHop(result)}}).first();
+}
+
+/// Two receivers, an indexer and a dashboard, whose servers are stand-ins on loopback addresses.
+struct EventCluster {
+    explicit EventCluster(const QSslConfiguration &tls)
+    {
+        const QStringList ids{u"receiver1"_s, u"receiver2"_s, u"indexer1"_s, u"dashboard"_s};
+        plan.nodes.removeIf([&](const NodePlan &node) { return !ids.contains(node.id); });
+        plan.deploymentSync.autoCommitNode = ids.first();
+        const QString network = u"127.77.%1."_s.arg(QRandomGenerator::global()->bounded(256));
+        for (NodePlan &node : plan.nodes) {
+            node.ip = network + QString::number(servers.size() + 1);
+            node.portOffset = 12000 + int(servers.size());
+            servers[node.id] = std::make_unique<test::StandInReceiver>(node, tls, backend);
+        }
+        options.confirmDeployment = [](const QString &) { return true; };
+        // The test polls this callback before each attempt, so one attempt is always enough.
+        options.isCancelled = [this] {
+            runDeployers();
+            return isCancelled;
+        };
+        options.deploymentTimeout = options.arrivalTimeout = 0s;
+    }
+
+    QString home(const QString &node) const { return plan.node(node)->home; }
+
+    void runDeployers()
+    {
+        const bool usesSvn = plan.deploymentSync.kind == SyncKind::Svn;
+        for (const auto &[node, server] : servers) {
+            if (node != nodeWithoutDeployer)
+                server->deployArtifactsFrom(
+                    home(usesSvn ? plan.deploymentSync.autoCommitNode : node));
+        }
+    }
+
+    TestEventResult send() const
+    {
+        HostSettings settings;
+        settings.areOnThisComputer = true;
+        ClusterMonitor monitor(
+            {.plan = plan, .profile = profileById(plan.product)},
+            {.settings = settings, .isCancelled = [this] { return isCancelled; }});
+        monitor.refresh();
+        return sendTestEvent(monitor, options);
+    }
+
+    QStringList leftFiles() const
+    {
+        QStringList files;
+        for (const NodePlan &node : plan.nodes)
+            files += test::deployedFiles(node.home);
+        return files;
+    }
+
+    QTemporaryDir folder;
+    ClusterPlan plan = test::samplePlanWithHomes(folder.path());
+    test::StandInBackend backend;
+    std::map<QString, std::unique_ptr<test::StandInReceiver>> servers;
+    TestEventOptions options;
+    QString nodeWithoutDeployer;
+    bool isCancelled = false;
+};
+
+} // namespace
+
+class TestTestEvent : public QObject {
+    Q_OBJECT
+
+    const QSslConfiguration m_tls = test::selfSignedConfiguration(u"localhost"_s);
+    const QSslConfiguration m_otherTls = test::selfSignedConfiguration(u"das.example.com"_s);
+
+private slots:
+    void event_of_each_receiver_is_stored_and_found()
+    {
+        EventCluster cluster(m_tls);
+        cluster.backend.password = kPassword.toUtf8();
+        cluster.options.password = kPassword;
+        const TestEventResult result = cluster.send();
+        QCOMPARE(stepsOf(result).join(u", "_s),
+                 u"sign-in receiver1 passed, sign-in receiver2 passed, "
+                 "deploy-stream receiver1 passed, deploy-stream receiver2 passed, "
+                 "send receiver1 passed, store dashboard passed, index dashboard passed, "
+                 "send receiver2 passed, store dashboard passed, index dashboard passed, "
+                 "clean-up receiver1 passed"_s);
+        QVERIFY(result.hasPassed);
+        QCOMPARE(cluster.leftFiles(), QStringList());
+        QCOMPARE(cluster.backend.openSessionCount, 0);
+        QVERIFY(!cluster.backend.unencryptedBytes.contains(kPassword.toUtf8()));
+    }
+
+    void without_subversion_each_receiver_gets_the_files()
+    {
+        EventCluster cluster(m_tls);
+        cluster.plan.deploymentSync.kind = SyncKind::None;
+        QString question;
+        cluster.options.confirmDeployment = [&](const QString &text) {
+            question = text;
+            return true;
+        };
+        QVERIFY(cluster.send().hasPassed);
+        QVERIFY2(question.contains(u"receiver1, receiver2"_s), qPrintable(question));
+        QCOMPARE(cluster.leftFiles(), QStringList());
+    }
+
+    void nothing_is_written_without_confirmation()
+    {
+        EventCluster cluster(m_tls);
+        cluster.options.confirmDeployment = [](const QString &) { return false; };
+        const TestEventResult result = cluster.send();
+        QCOMPARE(stepsOf(result).last(), u"deploy-stream receiver1 skipped"_s);
+        QVERIFY(!result.hasPassed);
+        QVERIFY(QDir(cluster.home(u"receiver1"_s) + u"/repository/deployment/server"_s).isEmpty());
+    }
+
+    void wrong_password_is_tried_once_and_names_the_sign_in()
+    {
+        EventCluster cluster(m_tls);
+        cluster.options.password = kPassword;
+        cluster.options.askPassword = [](const QString &) { return u"admin"_s; };
+        const TestEventResult result = cluster.send();
+        QCOMPARE(stepsOf(result), QStringList{u"sign-in receiver1 failed"_s});
+        QVERIFY(result.summary.contains(hopTitle(HopKind::SignIn)));
+        QCOMPARE(cluster.backend.signInCount, 1);
+    }
+
+    void refused_default_password_asks_for_that_of_the_configured_user()
+    {
+        EventCluster cluster(m_tls);
+        const QString file = cluster.home(u"receiver1"_s) + u"/repository/conf/user-mgt.xml"_s;
+        QVERIFY(writeFile(file, readFile(file)->replace("<UserName>admin", "<UserName>ops"),
+                          kPublicFileMode));
+        cluster.backend.user = "ops";
+        cluster.backend.password = kPassword.toUtf8();
+        QStringList askedUsers;
+        cluster.options.askPassword = [&](const QString &user) {
+            askedUsers.append(user);
+            return kPassword;
+        };
+        QVERIFY(cluster.send().hasPassed);
+        QCOMPARE(askedUsers, QStringList{u"ops"_s});
+    }
+
+    void password_in_a_response_is_not_shown()
+    {
+        EventCluster cluster(m_tls);
+        cluster.options.password = kPassword;
+        cluster.backend.signInException = "LDAP has refused " + kPassword.toUtf8();
+        const QString message = firstUnpassedHop(cluster.send()).message;
+        QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
+    }
+
+    void password_is_not_sent_to_another_certificate()
+    {
+        EventCluster cluster(m_tls);
+        cluster.options.password = kPassword;
+        cluster.servers[u"receiver1"_s]->signInServer.setSslConfiguration(m_otherTls);
+        QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) +
+                              u"/repository/resources/security/wso2carbon.jks"_s));
+        const TestEventResult result = cluster.send();
+        QCOMPARE(stepsOf(result),
+                 QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 failed"_s}));
+        QVERIFY(result.hops[0].message.contains(u"is not the one in the node's keystore"_s));
+        QVERIFY(result.hops[1].message.contains(u"keystore could not be read"_s));
+        QCOMPARE(cluster.backend.receivedBytes, QByteArray());
+    }
+
+    void trusted_certificate_must_have_the_name_of_the_node()
+    {
+        const QSslConfiguration original = QSslConfiguration::defaultConfiguration();
+        const auto restore =
+            qScopeGuard([&] { QSslConfiguration::setDefaultConfiguration(original); });
+        QSslConfiguration trusting = original;
+        trusting.setCaCertificates({m_otherTls.localCertificate()});
+        QSslConfiguration::setDefaultConfiguration(trusting);
+        EventCluster cluster(m_tls);
+        cluster.servers[u"dashboard"_s]->httpsServer.setSslConfiguration(m_otherTls);
+        QCOMPARE(firstUnpassedStep(cluster.send()), u"store dashboard not-read-back"_s);
+        QVERIFY(!cluster.backend.receivedBytes.contains("Authorization"));
+        cluster.plan.nodes.last().hostName = u"das.example.com"_s;
+        QVERIFY(cluster.send().hasPassed);
+    }
+
+    void closed_event_port_names_the_sending_and_the_other_receiver_is_tested()
+    {
+        EventCluster cluster(m_tls);
+        cluster.servers[u"receiver1"_s]->eventServer.close();
+        const TestEventResult result = cluster.send();
+        QCOMPARE(firstUnpassedStep(result), u"send receiver1 failed"_s);
+        QVERIFY(firstUnpassedHop(result).message.contains(u":21611 "_s));
+        QVERIFY(stepsOf(result).contains(u"index dashboard passed"_s));
+        QVERIFY(!result.hasPassed);
+    }
+
+    void stopped_committing_node_gets_no_files()
+    {
+        EventCluster cluster(m_tls);
+        cluster.servers.erase(u"receiver1"_s);
+        QCOMPARE(stepsOf(cluster.send()),
+                 QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 passed"_s,
+                              u"deploy-stream receiver1 failed"_s}));
+    }
+
+    void receiver_without_the_stream_gets_no_event()
+    {
+        EventCluster cluster(m_tls);
+        cluster.nodeWithoutDeployer = u"receiver2"_s;
+        const TestEventResult result = cluster.send();
+        QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver2 failed"_s);
+        QVERIFY(firstUnpassedHop(result).remedy.contains(u"Subversion"_s));
+        QVERIFY(!cluster.backend.unencryptedBytes.contains("receiver2"));
+        QCOMPARE(cluster.leftFiles(), QStringList());
+    }
+
+    void acknowledged_event_is_not_confused_with_an_earlier_one()
+    {
+        EventCluster cluster(m_tls);
+        QVERIFY(cluster.send().hasPassed);
+        cluster.backend.storesEvents = false;
+        const TestEventResult result = cluster.send();
+        QCOMPARE(firstUnpassedStep(result), u"store dashboard failed"_s);
+        QVERIFY(!stepsOf(result).join(u' ').contains(u"index"_s));
+        QCOMPARE(cluster.leftFiles(), QStringList());
+    }
+
+    void stopped_indexers_name_the_index()
+    {
+        EventCluster cluster(m_tls);
+        cluster.servers.erase(u"indexer1"_s);
+        cluster.backend.indexesEvents = false;
+        cluster.options.arrivalTimeout = 1h; // The test does not wait for a stopped server.
+        const TestEventResult result = cluster.send();
+        QCOMPARE(firstUnpassedStep(result), u"index dashboard failed"_s);
+        QVERIFY(firstUnpassedHop(result).remedy.startsWith(u"Start the indexers"_s));
+    }
+
+    void unexpected_response_is_not_a_lost_event_data()
+    {
+        QTest::addColumn<QByteArray>("request");
+        QTest::addColumn<QByteArray>("response");
+        QTest::addColumn<QString>("step");
+        const QString store = u"store dashboard not-read-back"_s;
+        const QString index = u"index dashboard not-read-back"_s;
+        const auto row = [](const char *name, const char *request, const char *response,
+                            const QString &step) {
+            QTest::newRow(name) << QByteArray(request) << QByteArray(response) << step;
+        };
+        row("no API", "GET", "HTTP/1.1 302 \r\nLocation: /carbon\r\n\r\n", store);
+        row("web page", "GET", "HTTP/1.1 200 \r\n\r\n<html></html>", store);
+        row("truncated", "GET", "HTTP/1.1 200 \r\n\r\n[{\"values\":", store);
+        row("other records", "GET", "HTTP/1.1 200 \r\n\r\n[\"a\"]", store);
+        row("not HTTP", "GET", "SSH-2.0-OpenSSH_9.2\r\n", store);
+        row("error", "POST", "HTTP/1.1 500 \r\n\r\n{\"status\":\"failed\",\"message\":\"x\"}",
+            index);
+        row("no number", "POST", "HTTP/1.1 200 \r\n\r\n[]", index);
+    }
+    void unexpected_response_is_not_a_lost_event()
+    {
+        QFETCH(QByteArray, request);
+        QFETCH(QByteArray, response);
+        QFETCH(QString, step);
+        EventCluster cluster(m_tls);
+        cluster.backend.httpResponses.insert(request, response);
+        const TestEventResult result = cluster.send();
+        QCOMPARE(firstUnpassedStep(result), step);
+        QVERIFY(result.summary.contains(u"could not be read back"_s));
+    }
+
+    void cancelling_removes_the_files()
+    {
+        EventCluster cluster(m_tls);
+        qsizetype fileCount = 0;
+        cluster.options.reportHop = [&](const EventHop &hop) {
+            if (hop.kind == HopKind::Store && !std::exchange(cluster.isCancelled, true))
+                fileCount = cluster.leftFiles().size();
+        };
+        const TestEventResult result = cluster.send();
+        QCOMPARE(fileCount, 3);
+        QCOMPARE(stepsOf(result).last(2),
+                 QStringList({u"store dashboard skipped"_s, u"clean-up receiver1 passed"_s}));
+        QVERIFY(!result.hasPassed);
+        QCOMPARE(cluster.leftFiles(), QStringList());
+    }
+
+    void file_that_cannot_be_written_is_reported_and_the_others_are_removed()
+    {
+        EventCluster cluster(m_tls);
+        const QString obstacle =
+            cluster.home(u"receiver1"_s) + u"/repository/deployment/server/eventsink"_s;
+        QVERIFY(writeFile(obstacle, {}, kPublicFileMode));
+        const TestEventResult result = cluster.send();
+        QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver1 failed"_s);
+        QVERIFY(firstUnpassedHop(result).message.contains(obstacle));
+        QCOMPARE(cluster.leftFiles(), QStringList{obstacle});
+    }
+
+    void stream_of_a_killed_test_is_undeployed_first()
+    {
+        EventCluster cluster(m_tls);
+        const QString repository = cluster.home(u"receiver1"_s) + u"/repository/"_s;
+        for (const QString &name :
+             {u"eventstreams/DAS_SETUP_TEST_1.0.0.json"_s, u"eventsink/DAS_SETUP_TEST.xml"_s,
+              u"eventreceivers/DAS_SETUP_TEST.xml"_s}) {
+            const QString path = repository + u"deployment/server/"_s + name;
+            QVERIFY(QDir().mkpath(QFileInfo(path).path()) && writeFile(path, {}, kPublicFileMode));
+        }
+        cluster.runDeployers();
+        QVERIFY(cluster.send().hasPassed);
+        QCOMPARE(readFile(repository + u"logs/wso2carbon.log"_s)->count("Deployed successfully"),
+                 2);
+    }
+
+    void root_writes_as_the_owner_of_the_folder()
+    {
+        if (::geteuid() != 0)
+            QSKIP("only root switches to the owner of a folder");
+        EventCluster cluster(m_tls);
+        QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, u"nobody"_s, cluster.folder.path()}), 0);
+        QStringList owners;
+        cluster.options.reportHop = [&](const EventHop &) {
+            for (const QString &file : cluster.leftFiles())
+                owners.append(QFileInfo(file).owner());
+        };
+        QVERIFY(cluster.send().hasPassed);
+        owners.removeDuplicates();
+        QCOMPARE(owners, QStringList{u"nobody"_s});
+    }
+
+    void status_command_reports_the_steps_as_json()
+    {
+        EventCluster cluster(m_tls);
+        const QString planFile = test::samplePlanPath(cluster.folder.path());
+        QVERIFY(writeFile(planFile, planToJson(cluster.plan), kPublicFileMode));
+        cluster.backend.password = kPassword.toUtf8();
+        qputenv(kAdminPasswordVariable, kPassword.toUtf8());
+        const auto unset = qScopeGuard([] { qunsetenv(kAdminPasswordVariable); });
+        const test::CliRun run =
+            test::runCliCommand({u"status"_s, planFile, u"--event"_s, u"--json"_s});
+        QCOMPARE(run.exitCode, 1);
+        const QJsonValue steps = QJsonDocument::fromJson(run.out)[0][u"event"_s];
+        QCOMPARE(steps[0][u"step"_s].toString(), u"sign-in"_s);
+        QCOMPARE(steps[0][u"outcome"_s].toString(), u"passed"_s);
+        QCOMPARE(steps[1][u"outcome"_s].toString(), u"skipped"_s);
+        QVERIFY2(run.err.contains("--yes"), run.err.constData());
+        QVERIFY(!(run.out + run.err).contains(kPassword.toUtf8()));
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestTestEvent)
+#include "tst_testevent.moc"

@@ -1,0 +1,241 @@
+#include "support/standinreceiver.h"
+
+#include <QDataStream>
+#include <QDateTime>
+#include <QDirIterator>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSslKey>
+#include <QSslSocket>
+
+namespace das::test {
+
+namespace {
+
+const QByteArray kSessionId = "7f0b6a3e-51a4-4c0e-9d55-0c5f3b1e8a27";
+
+/// Returns a JKS keystore with one key entry. DAS Setup reads only its certificate.
+QByteArray keystoreWith(const QByteArray &certificate)
+{
+    QByteArray keystore;
+    QDataStream out(&keystore, QIODevice::WriteOnly);
+    const auto writeText = [&out](const QByteArray &text) {
+        out << quint16(text.size());
+        out.writeRawData(text.data(), int(text.size()));
+    };
+    out << quint32(0xFEEDFEED) << qint32(2) << qint32(1) << qint32(1);
+    writeText("wso2carbon");
+    out << qint64(0) << QByteArray("key") << qint32(1);
+    writeText("X.509");
+    out << certificate;
+    return keystore + QByteArray(20, '\0');
+}
+
+/// Writes the keystore, and names it in carbon.xml, which has none in the sample pack.
+void installKeystore(const QString &home, const QSslCertificate &certificate)
+{
+    const QString path = home + u"/repository/resources/security/wso2carbon.jks"_s;
+    const QString settingsPath = home + u"/repository/conf/carbon.xml"_s;
+    QByteArray settings = readFile(settingsPath).value();
+    settings.replace("</Server>", "<Security><KeyStore><Location>" + path.toUtf8() +
+                                      "</Location><KeyAlias>wso2carbon</KeyAlias></KeyStore>"
+                                      "</Security></Server>");
+    if (!writeFile(path, keystoreWith(certificate.toDer()), kPublicFileMode) ||
+        !writeFile(settingsPath, settings, kPublicFileMode))
+        qFatal("cannot write the keystore of %s", qPrintable(home));
+}
+
+QByteArray exceptionReply(const QByteArray &message)
+{
+    const QByteArray name = "org.wso2.carbon.databridge.commons.exception.AuthenticationException";
+    QByteArray reply;
+    QDataStream(&reply, QIODevice::WriteOnly)
+        << qint8(1) << qint32(name.size()) << qint32(message.size());
+    return reply + name + message;
+}
+
+QByteArray httpResponse(const QByteArray &status, const QByteArray &body)
+{
+    return "HTTP/1.1 " + status + " \r\nContent-Type: application/json\r\nContent-Length: " +
+           QByteArray::number(body.size()) +
+           "\r\nConnection: close\r\nServer: WSO2 Carbon Server\r\n\r\n" + body;
+}
+
+} // namespace
+
+QSslConfiguration selfSignedConfiguration(const QString &commonName)
+{
+    QProcess openssl;
+    openssl.start(u"openssl"_s,
+                  {u"req"_s, u"-x509"_s, u"-newkey"_s, u"rsa:2048"_s, u"-nodes"_s, u"-days"_s,
+                   u"900"_s, u"-subj"_s, u"/CN="_s + commonName, u"-keyout"_s, u"-"_s});
+    openssl.waitForFinished(-1);
+    const QByteArray pem = openssl.readAllStandardOutput();
+    QSslConfiguration configuration = QSslConfiguration::defaultConfiguration();
+    configuration.setPrivateKey(QSslKey(pem, QSsl::Rsa));
+    configuration.setLocalCertificate(QSslCertificate(pem));
+    configuration.setPeerVerifyMode(QSslSocket::VerifyNone);
+    if (configuration.privateKey().isNull() || configuration.localCertificate().isNull())
+        qFatal("openssl has not created a certificate");
+    return configuration;
+}
+
+StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &tls,
+                                 StandInBackend &backend)
+    : m_home(node.home),
+      m_backend(backend),
+      m_process(node.home)
+{
+    for (const QString &folder : {u"logs"_s, u"deployment/server"_s, u"resources/security"_s})
+        QDir().mkpath(m_home + u"/repository/"_s + folder);
+    installKeystore(m_home, tls.localCertificate());
+    log("INFO", "core.internal.CarbonCoreActivator", "Starting WSO2 Carbon...");
+    log("INFO", "core.internal.StartupFinalizerServiceComponent", "WSO2 Carbon started in 12 sec");
+    signInServer.setSslConfiguration(tls);
+    httpsServer.setSslConfiguration(tls);
+    serve(signInServer, node, 9711, &StandInReceiver::respondToBinary);
+    serve(eventServer, node, 9611, &StandInReceiver::respondToBinary);
+    serve(httpsServer, node, 9443, &StandInReceiver::respondToHttp);
+}
+
+void StandInReceiver::deployArtifactsFrom(const QString &home)
+{
+    const bool hasStream = deployedFiles(home).size() == 3;
+    if (std::exchange(m_hasStream, hasStream) == hasStream)
+        return;
+    const QByteArray stream = "event.stream.core.EventStreamDeployer";
+    const QByteArray receiver = "event.receiver.core.EventReceiverDeployer";
+    const QByteArray sink = "analytics.eventsink.AnalyticsEventStoreDeployer";
+    if (!hasStream) {
+        log("INFO", sink, "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
+        log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+        log("INFO", stream,
+            "Stream Definition was undeployed successfully : DAS_SETUP_TEST_1.0.0.json");
+        return;
+    }
+    log("INFO", sink, "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
+    log("INFO", receiver,
+        "Event receiver deployment held back and in inactive state: DAS_SETUP_TEST.xml, Stream "
+        "validation exception: Stream DAS_SETUP_TEST:1.0.0 does not exist");
+    log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+    log("INFO", receiver,
+        "Event Receiver configuration successfully deployed and in active state: DAS_SETUP_TEST");
+    log("INFO", stream, "Stream definition is deployed successfully  : DAS_SETUP_TEST:1.0.0");
+}
+
+void StandInReceiver::log(const QByteArray &level, const QByteArray &source,
+                          const QByteArray &message) const
+{
+    QFile file(m_home + u"/repository/logs/wso2carbon.log"_s);
+    if (!file.open(QIODevice::Append))
+        qFatal("cannot write the log of %s", qPrintable(m_home));
+    const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss,zzz"_s);
+    file.write("TID: [-1234] [] [" + time.toLatin1() + "] " + level.rightJustified(5) +
+               " {org.wso2.carbon." + source + "} - " + message + '\n');
+}
+
+void StandInReceiver::serve(QTcpServer &server, const NodePlan &node, int port, Responder respond)
+{
+    if (!server.listen(QHostAddress(node.ip), quint16(port + node.portOffset)))
+        qFatal("cannot listen on %s: %s", qPrintable(node.ip), qPrintable(server.errorString()));
+    QObject::connect(&server, &QTcpServer::pendingConnectionAvailable, [this, &server, respond] {
+        QTcpSocket *socket = server.nextPendingConnection();
+        const auto read = [this, &server, socket, respond, request = QByteArray()]() mutable {
+            const QByteArray bytes = socket->readAll();
+            request += bytes;
+            m_backend.receivedBytes += bytes;
+            if (&server == &eventServer)
+                m_backend.unencryptedBytes += bytes;
+            const QByteArray response = (this->*respond)(request);
+            if (response.isEmpty())
+                return;
+            request.clear();
+            socket->write(response);
+            if (&server == &httpsServer)
+                socket->disconnectFromHost();
+        };
+        QObject::connect(socket, &QTcpSocket::readyRead, socket, read);
+    });
+}
+
+QByteArray StandInReceiver::respondToBinary(const QByteArray &request)
+{
+    QDataStream message(request);
+    qint8 kind = 0;
+    QByteArray body; // QDataStream encodes a QByteArray as the protocol encodes a text.
+    if ((message >> kind >> body).status() != QDataStream::Ok)
+        return {};
+    QDataStream fields(body);
+    if (kind == 0) {
+        qint32 userLength = 0;
+        qint32 passwordLength = 0;
+        fields >> userLength >> passwordLength;
+        ++m_backend.signInCount;
+        if (!m_backend.signInException.isEmpty())
+            return exceptionReply(m_backend.signInException);
+        if (body.mid(8, userLength) != m_backend.user ||
+            body.mid(8 + userLength, passwordLength) != m_backend.password)
+            return exceptionReply("wrong userName or password");
+        ++m_backend.openSessionCount;
+        return QByteArray("\2\0\0\0", 4) + char(kSessionId.size()) + kSessionId;
+    }
+    QByteArray session;
+    fields >> session;
+    if (session != kSessionId)
+        return exceptionReply(session + " expired");
+    if (kind == 1) {
+        --m_backend.openSessionCount;
+        return {1, '\0'};
+    }
+    qint32 count = 0;
+    QByteArray event;
+    fields >> count >> event;
+    qint64 time = 0;
+    QByteArray stream;
+    QByteArray receiver;
+    QByteArray token;
+    QDataStream(event) >> time >> stream >> receiver >> token;
+    if (m_hasStream && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
+        m_backend.tokensByReceiver.insert(receiver, token);
+    return {1, '\0'};
+}
+
+QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
+{
+    if (!request.endsWith(request.startsWith("POST") ? "}" : "\r\n\r\n"))
+        return {};
+    for (const auto &[start, response] : m_backend.httpResponses.asKeyValueRange()) {
+        if (request.startsWith(start))
+            return response;
+    }
+    const QByteArray credentials = m_backend.user + ':' + m_backend.password;
+    if (!request.contains("\r\nAuthorization: Basic " + credentials.toBase64() + "\r\n"))
+        return httpResponse("500", {});
+    QJsonArray records;
+    int matchCount = 0;
+    for (const auto &[receiver, token] : m_backend.tokensByReceiver.asKeyValueRange()) {
+        const QJsonObject values{{u"receiver"_s, QString::fromUtf8(receiver)},
+                                 {u"token"_s, QString::fromUtf8(token)}};
+        records.append(QJsonObject{{u"tableName"_s, u"DAS_SETUP_TEST"_s}, {u"values"_s, values}});
+        if (m_backend.indexesEvents && request.contains(R"("query":"token:)" + token + '"'))
+            ++matchCount;
+    }
+    if (request.startsWith("GET /analytics/tables/DAS_SETUP_TEST "))
+        return httpResponse("200", QJsonDocument(records).toJson(QJsonDocument::Compact));
+    if (request.startsWith("POST /analytics/search_count "))
+        return httpResponse("200", QByteArray::number(matchCount));
+    return httpResponse("404", {});
+}
+
+QStringList deployedFiles(const QString &home)
+{
+    QStringList paths;
+    QDirIterator files(home + u"/repository/deployment"_s, QDir::Files | QDir::Hidden,
+                       QDirIterator::Subdirectories);
+    while (files.hasNext())
+        paths.append(files.next());
+    return paths;
+}
+
+} // namespace das::test

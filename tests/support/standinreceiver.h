@@ -1,0 +1,63 @@
+#pragma once
+
+#include "plan/clusterplan.h"
+#include "support/standinserver.h"
+
+#include <QMap>
+#include <QSslConfiguration>
+#include <QSslServer>
+
+namespace das::test {
+
+/// Creates a key and a self-signed certificate for the name `commonName`.
+QSslConfiguration selfSignedConfiguration(const QString &commonName);
+
+/// The state that the stand-ins of one cluster share. Tests change it to play a fault.
+struct StandInBackend {
+    QByteArray user = "admin";
+    QByteArray password = "admin";
+    bool storesEvents = true;
+    bool indexesEvents = true;
+    /// Complete responses that replace the normal ones, by the start of the request, such as "GET".
+    QMap<QByteArray, QByteArray> httpResponses = {};
+    QByteArray signInException = {}; ///< If set, every sign-in fails with this message.
+
+    QMap<QByteArray, QByteArray> tokensByReceiver = {}; ///< The records of the test table.
+    int signInCount = 0;
+    int openSessionCount = 0;
+    QByteArray receivedBytes = {};    ///< Everything that clients have sent, after decryption.
+    QByteArray unencryptedBytes = {}; ///< Everything that clients have sent without TLS.
+};
+
+/// Plays the running server of a node for the test event: its process, its keystore, the binary
+/// ports and the REST API. It responds while the thread runs an event loop.
+class StandInReceiver {
+public:
+    StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, StandInBackend &backend);
+
+    /// Deploys and undeploys the files of the test stream that are in the installation folder
+    /// `home`, and logs the lines of a real server.
+    void deployArtifactsFrom(const QString &home);
+    void log(const QByteArray &level, const QByteArray &source, const QByteArray &message) const;
+
+    QSslServer signInServer;
+    QTcpServer eventServer;
+    QSslServer httpsServer;
+
+private:
+    using Responder = QByteArray (StandInReceiver::*)(const QByteArray &request);
+    void serve(QTcpServer &server, const NodePlan &node, int port, Responder respond);
+    /// These return an empty array while the request is incomplete.
+    QByteArray respondToBinary(const QByteArray &request);
+    QByteArray respondToHttp(const QByteArray &request);
+
+    QString m_home;
+    StandInBackend &m_backend;
+    StandInServer m_process;
+    bool m_hasStream = false;
+};
+
+/// Returns the paths of all files below repository/deployment of an installation folder.
+QStringList deployedFiles(const QString &home);
+
+} // namespace das::test
