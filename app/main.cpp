@@ -152,8 +152,14 @@ int main(int argc, char *argv[])
     session.deferValidation(); // Show the window first, and validate the plan afterwards.
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
-    if (parser.isSet(screenshotsOptionName))
+    das::SandboxRun &sandbox = das::SandboxRun::of(session);
+    if (const QString folder = parser.value(u"sandbox"_s); !folder.isEmpty())
+        sandbox.start(folder);
+    if (parser.isSet(screenshotsOptionName)) {
+        while (sandbox.state() == das::SandboxRun::State::Starting)
+            QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return writeScreenshots(wizard, parser.value(screenshotsOptionName));
+    }
     if (parser.isSet(pageOptionName))
         wizard.goToStep(parser.value(pageOptionName));
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
@@ -164,8 +170,6 @@ int main(int argc, char *argv[])
         if (!parser.isSet(pageOptionName))
             wizard.showOpenedPlan();
         wizard.offerRecovery();
-        if (const QString folder = parser.value(u"sandbox"_s); !folder.isEmpty())
-            das::SandboxRun::of(session).start(folder);
     });
     wizard.show();
     return QApplication::exec();

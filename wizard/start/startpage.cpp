@@ -200,14 +200,13 @@ void StartPage::addCards()
 
 void StartPage::addTrialButtons()
 {
-    QPushButton *sandbox =
-        newButton(tr("&Try it on this computer"), u"sandboxButton"_s, u"server"_s);
+    QPushButton *sandbox = newButton(tr("&Try it on this computer"), u"sandboxButton"_s, u"plug"_s);
     setHelp(*sandbox,
             tr("Starts MariaDB and Subversion on this computer, and opens a plan with two "
                "nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes "
                "can start too."));
     connect(sandbox, &QPushButton::clicked, this, &StartPage::startSandbox);
-    QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s, u"folder"_s);
+    QPushButton *example = newButton(tr("Open e&xample"), u"exampleButton"_s, u"file"_s);
     setHelp(*example, tr("Opens the plan of WSO2's guide, with seven nodes and HBase. Its hosts do "
                          "not exist."));
     connect(example, &QPushButton::clicked, this, &StartPage::openExample);
@@ -270,13 +269,13 @@ void StartPage::choosePattern(Pattern pattern)
 /// Starts the sandbox with the zip that the user has chosen, or else with the sample pack.
 void StartPage::startSandbox()
 {
-    const QString folder = QDir::homePath() + u"/das-setup/sandbox"_s;
+    const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
     const std::optional<PackSurvey> &pack = session().packs().source;
     const QString packPath = session().resolvePath(plan().source);
     if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsJars(plan()))
-        SandboxRun::of(session()).start(folder + u'-' + pack->productId, packPath);
+        SandboxRun::of(session()).start(folder + pack->productId, packPath);
     else
-        SandboxRun::of(session()).start(folder);
+        SandboxRun::of(session()).start(folder + u"sample"_s);
 }
 
 void StartPage::openExample()
