@@ -137,20 +137,16 @@ set(sources
     export/zipentries.cpp
     export/zipwriter.cpp
     verify/clusterlinks.cpp
-    verify/clustersummary.cpp
     verify/clusterverdict.cpp
     verify/indexchecks.cpp
     verify/knownerrors.cpp
     verify/logfacts.cpp
-    verify/logfile.cpp
-    verify/logfollower.cpp
     verify/loggederror.cpp
     verify/logreader.cpp
     verify/memberchecks.cpp
     verify/nodelog.cpp
     verify/rolechecks.cpp
     verify/startchecks.cpp
-    verify/verdicttext.cpp
     import/differences.cpp
     import/homechecks.cpp
     import/homedatabases.cpp
@@ -171,11 +167,13 @@ set(sources
     cluster/clustermonitor.cpp
     cluster/clusterstate.cpp
     cluster/diagnosis.cpp
+    cluster/diagnosismarks.cpp
     cluster/eventclient.cpp
     cluster/eventhop.cpp
     cluster/hoplog.cpp
     cluster/hostchecks.cpp
     cluster/hostsettings.cpp
+    cluster/nodecontrol.cpp
     cluster/nodehistory.cpp
     cluster/remotelog.cpp
     cluster/serverconnection.cpp
@@ -187,6 +185,7 @@ set(sources
     deploy/deploymentrun.cpp
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
+    deploy/progressmarks.cpp
     deploy/runidentity.cpp
     deploy/schedule.cpp
     deploy/waves.cpp

@@ -99,15 +99,10 @@ add_library(das_wizard STATIC
     steps/stepmodel.cpp
     steps/stepnames.cpp
     steps/stepstatus.cpp
-    verify/causesview.cpp
-    verify/clusteraccess.cpp
-    verify/clusterlogs.cpp
-    verify/clusterstate.cpp
-    verify/fetchedlogs.cpp
-    verify/logsjob.cpp
-    verify/logssummary.cpp
-    verify/logrows.cpp
-    verify/verifypage.cpp
+    cluster/clusterpage.cpp
+    cluster/clusterpanel.cpp
+    cluster/clustertasks.cpp
+    cluster/livecluster.cpp
     widgets/celldelegate.cpp
     widgets/chevronbutton.cpp
     widgets/choicecard.cpp

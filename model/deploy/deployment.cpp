@@ -407,26 +407,4 @@ Result<DeploymentResult> deploy(const ClusterWork &work, const DeploymentOptions
     return finished.map([&run] { return run.result; });
 }
 
-Result<> fetchLogs(const ClusterWork &work, const SshAccess &access, const QString &folder,
-                   const CancelCheck &isCancelled)
-{
-    const HostSettings settings;
-    SshSession ssh(access, {});
-    ClusterInspector inspector(work, settings, ssh, isCancelled);
-    QList<NodeCommandLine> commands;
-    for (const NodePlan &node : work.plan.nodes)
-        commands.append({node.id, {u"log"_s}});
-    const QList<NodeOutput> outputs = inspector.run(commands);
-    Result<> firstError;
-    for (qsizetype i = 0; i < outputs.size(); ++i) {
-        const std::optional<NodeFailure> &failure = outputs[i].failure;
-        const Result<> saved = failure ? fail(failure->cause, commands[i].node)
-                                       : writeFile(u"%1/%2.log"_s.arg(folder).arg(i),
-                                                   outputs[i].output, kPrivateFileMode);
-        if (firstError && !saved)
-            firstError = saved;
-    }
-    return firstError;
-}
-
 } // namespace das

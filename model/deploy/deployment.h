@@ -82,10 +82,4 @@ Result<QString> findAnsible();
 /// computer, such as an unreadable product pack or a missing Ansible.
 Result<DeploymentResult> deploy(const ClusterWork &work, const DeploymentOptions &options);
 
-/// Copies the log of each node's last server run to `folder`, as NUMBER.log, where NUMBER is the
-/// node's index in the plan. Fails with the first node whose log could not be copied, after trying
-/// all nodes.
-Result<> fetchLogs(const ClusterWork &work, const SshAccess &access, const QString &folder,
-                   const CancelCheck &isCancelled);
-
 } // namespace das

@@ -19,7 +19,7 @@ struct CardMetrics {
     qreal height;
     TextStyle name;
 };
-constexpr CardMetrics kFullCard{18, 35, 164, 290, 62, {13, true}};
+constexpr CardMetrics kFullCard{18, 35, 172, 290, 62, {13, true}};
 constexpr CardMetrics kCompactCard{15, 26, 84, 190, 27, {12}};
 constexpr qreal kCardRightMargin = 7;
 constexpr qreal kCardLineHeight = 16;

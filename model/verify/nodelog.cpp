@@ -4,6 +4,7 @@
 #include "support/text.h"
 
 #include <QDir>
+#include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
 
@@ -24,23 +25,27 @@ void NodeLog::feed(QByteArrayView bytes)
     m_reader.feed(bytes, [this](const LogEvent &event) { collectFact(m_facts, event); });
 }
 
-Result<> NodeLog::readFile(const QString &path, const ReadProgress &readProgress)
+Result<> NodeLog::readFile(const QString &path)
 {
-    m_file = LogFile(path);
+    constexpr qint64 kPieceSize = qint64(1024) * 1024;
+    QFile file(path);
+    if (const QFileInfo info(file); info.exists() && !info.isFile() && !info.isDir())
+        return fail(Text::tr("the log is a pipe or a device, not a file"), path);
     beginFile(path);
-    if (const Result<FileGrowth> read = readOn(readProgress); !read)
-        return tl::unexpected(read.error());
+    QByteArray piece(kPieceSize, Qt::Uninitialized);
+    qint64 size = -1;
+    if (file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) {
+        while ((size = file.read(piece.data(), piece.size())) > 0)
+            feed(QByteArrayView(piece.constData(), size));
+    }
+    if (size < 0)
+        return fail(Text::tr("the log cannot be read: %1").arg(file.errorString()), path);
     if (m_reader.otherContainer().isEmpty())
         return {};
     return fail(
         Text::tr("the log contains several containers, such as %1; save each in a separate file")
             .arg(m_reader.otherContainer()),
         path);
-}
-
-Result<FileGrowth> NodeLog::readOn(const ReadProgress &readProgress)
-{
-    return m_file.readOn([this](QByteArrayView bytes) { feed(bytes); }, readProgress);
 }
 
 LogFacts NodeLog::facts() const
@@ -70,37 +75,26 @@ QString homeLogOf(const ProductProfile &profile, const NodePlan &node)
     return folder.isEmpty() ? QString() : folder + u'/' + logFile(profile);
 }
 
-QString noLogText(const QString &file)
-{
-    return file.isEmpty() ? Text::tr("the installation folder is missing in the plan")
-                          : Text::tr("%1 does not exist").arg(file);
-}
-
-Result<NodeLog> openLog(const QStringList &files, const ReadProgress &readProgress)
+Result<LogFacts> readLog(const QStringList &files)
 {
     const qsizetype newest = files.size() - 1;
     qsizetype first = newest;
     for (; first > 0; --first) {
         NodeLog log;
-        if (const Result<> read = log.readFile(files[first], readProgress); !read)
+        if (const Result<> read = log.readFile(files[first]); !read)
             return tl::unexpected(read.error());
         if (!log.facts().run.isKnown())
             continue;
         if (first == newest)
-            return log;
+            return log.facts();
         break;
     }
     NodeLog log;
     for (const QString &path : files.sliced(qMax(qsizetype(0), first))) {
-        if (const Result<> read = log.readFile(path, readProgress); !read)
+        if (const Result<> read = log.readFile(path); !read)
             return tl::unexpected(read.error());
     }
-    return log;
-}
-
-Result<LogFacts> readLog(const QStringList &files)
-{
-    return openLog(files).map([](const NodeLog &log) { return log.facts(); });
+    return log.facts();
 }
 
 } // namespace das

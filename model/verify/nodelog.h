@@ -4,7 +4,6 @@
 #include "profile/productprofile.h"
 #include "support/result.h"
 #include "verify/logfacts.h"
-#include "verify/logfile.h"
 
 #include <QStringList>
 
@@ -18,17 +17,15 @@ public:
     void skipToLine(qint64 line);
     qint64 lineCount() const { return m_reader.lineCount(); }
     void feed(QByteArrayView bytes);
-    /// Goes on with this file, to its present end.
-    Result<> readFile(const QString &path, const ReadProgress &readProgress);
-    /// What was added to that file since.
-    Result<FileGrowth> readOn(const ReadProgress &readProgress);
-    /// Of what was read so far, the last event included.
+    /// Reads the file at `path` in pieces of bounded size. Fails if it cannot be read, or if it
+    /// mixes the logs of several containers.
+    Result<> readFile(const QString &path);
+    /// Returns the facts of everything that was read, including the last event.
     LogFacts facts() const;
 
 private:
     LogReader m_reader{mayTell};
     LogFacts m_facts;
-    LogFile m_file;
 };
 
 /// The files of a log, oldest first: `current` and those beside it that the product renamed at
@@ -37,14 +34,9 @@ QStringList logFilesOf(const QString &current);
 
 /// The log in the node's home; empty if the plan gives it no home (facts: logs, file).
 QString homeLogOf(const ProductProfile &profile, const NodePlan &node);
-/// Why a node has no log: `file` is empty, or does not exist.
-QString noLogText(const QString &file);
 
-/// Reads the files, oldest first; those before the beginning of the last run are not needed. At
-/// most one piece of a file is in memory.
-Result<NodeLog> openLog(const QStringList &files, const ReadProgress &readProgress = {});
-
-/// What the files, oldest first, tell about the last run.
+/// Returns the facts of the server's last run from `files`, which are ordered oldest first. Files
+/// from before the beginning of that run are not read.
 Result<LogFacts> readLog(const QStringList &files);
 
 } // namespace das

@@ -17,7 +17,7 @@ const QStringList kOrder = QStringLiteral(DAS_MODEL_FOLDERS " probe sandbox keyr
 
 /// The same of wizard/.
 const QStringList kWizardOrder =
-    u"look session steps widgets connections page product diagram review runbook verify deploy "
+    u"look session steps widgets connections page product diagram review runbook cluster deploy "
     "start databases eventstore nodes deploymentsync window"_s.split(u' ');
 
 QStringList sourcesBelow(const QString &folder)
@@ -70,7 +70,7 @@ private slots:
             QVERIFY2(own >= 0,
                      qPrintable(path + u" is in a folder that the order does not name"_s));
             for (const QString &name : includesOf(path)) {
-                // Both have a folder "verify".
+                // The model and the wizard both have the folders "cluster" and "deploy".
                 if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
                     QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= own,
                              qPrintable(path + u" includes "_s + name));

@@ -1,6 +1,6 @@
+#include "diagram/diagramview.h"
 #include "session/plansession.h"
 #include "support/keyboarduser.h"
-#include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -75,16 +75,21 @@ private slots:
         driver().next();
         QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploying);
         QCOMPARE(headline(), u"2 nodes have joined the cluster"_s);
-        QVERIFY(driver().find(u"openConsoleButton"_s)->isVisible());
     }
 
-    void fetched_logs_confirm_that_both_nodes_joined()
+    void cluster_page_shows_the_active_and_the_standby_node()
     {
-        m_typist.advanceToPage(u"verify"_s);
-        const auto *detail = driver().find<ElidedLabel>(u"verifyDetail"_s);
-        // It also tells of Spark, which this pack lacks.
-        QTRY_VERIFY_WITH_TIMEOUT(detail->text().startsWith(u"All 2 nodes have joined"_s),
+        m_typist.advanceToPage(u"cluster"_s);
+        const auto *view = driver().find<DiagramView>(u"clusterView"_s);
+        // The cards also count errors about Spark, which this pack lacks.
+        const auto hasNode = [view](QLatin1StringView duty) {
+            return std::ranges::any_of(view->cards(), [duty](const DiagramBox &card) {
+                return card.label.contains("Running"_L1) && card.label.contains(duty);
+            });
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(hasNode("Active"_L1) && hasNode("Standby"_L1),
                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY(driver().find(u"openConsoleButton"_s)->isEnabled());
     }
 };
 

@@ -10,7 +10,6 @@
 #include "support/sshserver.h"
 #include "support/standinjava.h"
 #include "support/treesnapshot.h"
-#include "widgets/stateicon.h"
 
 #include <QApplication>
 #include <QDir>
@@ -165,15 +164,11 @@ private slots:
                  qPrintable(QString::number(m_typist->enteredValueCount())));
     }
 
-    void logs_confirm_that_all_nodes_joined()
+    void cluster_page_shows_that_all_nodes_run()
     {
-        m_typist->advanceToPage(u"verify"_s); // nothing is left for the page between
-        const auto verdict = [&] { return driver().find<QLabel>(u"verifyHeadline"_s)->text(); };
-        QTRY_COMPARE_WITH_TIMEOUT(verdict(), u"All 7 nodes have joined the cluster"_s, kRollingOut);
-        QCOMPARE(driver().find<StateIcon>(u"verifyIcon"_s)->iconName(), u"ok"_s);
-        const StepStatus status = driver().wizard().page(u"verify"_s)->status();
-        QCOMPARE(status.summary, u"7 of 7 joined"_s);
-        QVERIFY(status.state == StepState::Complete);
+        m_typist->advanceToPage(u"cluster"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(driver().wizard().page(u"cluster"_s)->status().summary,
+                                  u"7 of 7 running"_s, kRollingOut);
     }
 
     void restore_returns_every_node_to_its_previous_state()

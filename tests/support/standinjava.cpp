@@ -60,6 +60,15 @@ int StandInJava::runningServerCount() const
     return int(QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files).size());
 }
 
+void StandInJava::setPorts(const QList<int> &ports) const
+{
+    QByteArray lines;
+    for (const int port : ports)
+        lines += QByteArray::number(port) + '\n';
+    if (!writeFile(m_folder.filePath(u"ports"_s), lines, kPublicFileMode))
+        qFatal("cannot set the ports");
+}
+
 void StandInJava::setFault(const QString &faultName, const QString &home) const
 {
     if (!writeFile(m_folder.filePath(faultName), home.toUtf8(), kPublicFileMode))

@@ -8,6 +8,7 @@ servers log "Member joined" when another server starts (facts: logs, members).
 import os
 import re
 import signal
+import socket
 import sys
 import time
 
@@ -53,6 +54,15 @@ def address(configuration):
                     for name in ('localMemberHost', 'localMemberPort'))
 
 
+def listen(own_address):
+    """Returns listening sockets for the ports that StandInJava::setPorts() has named."""
+    path = os.path.join(MEMBERS, '..', 'ports')
+    if not own_address or not os.path.exists(path):
+        return []
+    with open(path, encoding='utf-8') as source:
+        return [socket.create_server((own_address.rpartition(':')[0], int(port))) for port in source]
+
+
 def log_on_other_members(text):
     for pid in os.listdir(MEMBERS):
         with open(os.path.join(MEMBERS, pid), encoding='utf-8') as source:
@@ -90,6 +100,7 @@ def serve(properties):
         signal.alarm(1800)
         signal.pause() # The real server also keeps running after this error.
     own_address = address(properties['carbon.config.dir.path'])
+    _listeners = listen(own_address)  # The sockets stay open while this variable exists.
     member_file = os.path.join(MEMBERS, '%d' % os.getpid())
 
     def stop(_signal, _frame):

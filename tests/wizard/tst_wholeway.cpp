@@ -263,7 +263,7 @@ void WholeWayTest::writeBundles()
     QTRY_COMPARE_WITH_TIMEOUT(m_person->driver().find<QLabel>(u"writeHeadline"_s)->text(),
                               u"7 bundles created"_s, kBackgroundWorkTimeoutMs);
     advanceToPage(u"next-steps"_s);
-    advanceToPage(u"verify"_s);
+    advanceToPage(u"cluster"_s);
 }
 
 void WholeWayTest::advanceToPage(const QString &step)

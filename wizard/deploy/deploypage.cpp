@@ -12,7 +12,6 @@
 #include "look/grid.h"
 #include "product/jarbutton.h"
 #include "review/plannedchanges.h"
-#include "verify/clusteraccess.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 
@@ -51,8 +50,6 @@ DeployPage::DeployPage(PlanSession &session)
     DeployTarget::alignLabels(grids);
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_panel);
-    m_access = newClusterAccess(session);
-    body()->addWidget(m_access);
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_tables, 1);
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
@@ -274,7 +271,6 @@ void DeployPage::refresh()
     m_tabs->setEnabled(!isWriting);
     findChild<JarButton *>()->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
-    m_access->setVisible(m_phase == DeployPhase::Written && m_target == m_rollout);
     if (m_phase == DeployPhase::Ready) {
         m_target->refresh();
         showReady();

@@ -87,7 +87,6 @@ private:
     DeployTarget *m_bundles = nullptr;
     RolloutTarget *m_rollout = nullptr;
     BackupsTarget *m_backups = nullptr;
-    QWidget *m_access = nullptr; ///< to the cluster, once it runs
 };
 
 } // namespace das

@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QInputDialog>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -151,6 +152,19 @@ void Dialogs::confirm(const QString &text, const QString &detail, const QString 
 {
     openWithTwoButtons(newMessageBox(m_window, text, detail), acceptText,
                        QMessageBox::DestructiveRole, rejectText, callback);
+}
+
+void Dialogs::askForPassword(const QString &label, const std::function<void(QString)> &callback)
+{
+    auto *dialog = new QInputDialog(m_window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setLabelText(label);
+    dialog->setTextEchoMode(QLineEdit::Password);
+    dialog->setOkButtonText(tr("&Sign in"));
+    connect(dialog, &QDialog::finished, dialog, [dialog, callback](int result) {
+        callback(result == QDialog::Accepted ? dialog->textValue() : QString());
+    });
+    dialog->open();
 }
 
 void Dialogs::showText(const QString &text, const QString &detail)

@@ -31,7 +31,7 @@ constexpr std::array kStepNames{
     StepName{"changes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Changes")},
     StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy"), "ssh"_L1},
     StepName{"next-steps"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Runbook")},
-    StepName{"verify"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Verify")},
+    StepName{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
 };
 
 const StepName &stepNamed(const QString &id)

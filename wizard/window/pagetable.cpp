@@ -1,5 +1,6 @@
 #include "window/pagetable.h"
 
+#include "cluster/clusterpage.h"
 #include "databases/databasespage.h"
 #include "deploy/deploypage.h"
 #include "deploymentsync/deploymentsyncpage.h"
@@ -9,7 +10,6 @@
 #include "review/changespage.h"
 #include "runbook/runbookpage.h"
 #include "start/startpage.h"
-#include "verify/verifypage.h"
 
 namespace das {
 
@@ -36,7 +36,7 @@ const QList<PageEntry> &pageTable()
         makePageEntry<ChangesPage>(u"changes"_s, StepSection::Review),
         makePageEntry<DeployPage>(u"write"_s, StepSection::Deliver),
         makePageEntry<RunbookPage>(u"next-steps"_s, StepSection::Deliver),
-        makePageEntry<VerifyPage>(u"verify"_s, StepSection::Deliver),
+        makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Deliver),
     };
     return pages;
 }

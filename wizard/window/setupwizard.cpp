@@ -4,6 +4,7 @@
 #include "deploy/homerestore.h"
 #include "deploy/rolloutmarker.h"
 #include "product/homewatch.h"
+#include "session/deploymentstate.h"
 #include "session/startplan.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/screenreader.h"
@@ -120,7 +121,9 @@ void SetupWizard::goToField(const QString &settingPath)
 void SetupWizard::showOpenedPlan()
 {
     const QList<NodePlan> &nodes = m_session.plan().nodes;
-    if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
+    if (DeploymentState::of(m_session).isRunning())
+        goToStep(u"cluster"_s);
+    else if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
         goToStep(u"topology"_s);
 }
 

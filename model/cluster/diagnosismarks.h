@@ -1,0 +1,26 @@
+#pragma once
+
+/// \file
+/// Shows the diagnosis of a cluster and the path of a test event on the drawing.
+
+#include "cluster/diagnosis.h"
+#include "cluster/testevent.h"
+#include "topology/topologystate.h"
+
+namespace das {
+
+/// Returns the state of a node's card. Only a working node without warnings has Mark::Passed.
+ElementState cardStateOf(const NodeDiagnosis &node);
+
+/// Returns the mark of the whole cluster. It is Mark::Passed only if every node has that mark.
+Mark markOfCluster(const ClusterDiagnosis &diagnosis);
+
+Mark markOfHop(HopOutcome outcome);
+
+/// Returns the state of the drawing. A node that `diagnosis` lacks is unknown. The services have no
+/// mark, because a diagnosis does not contact them. `hops` mark the arrows that the event has
+/// taken.
+TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
+                                    const QList<EventHop> &hops);
+
+} // namespace das

@@ -1,0 +1,51 @@
+#include "cluster/nodecontrol.h"
+
+#include "support/text.h"
+
+namespace das {
+
+namespace {
+
+tl::unexpected<Error> failOnNode(const NodeFailure &failure)
+{
+    return fail(failure.remedy.isEmpty() ? failure.cause
+                                         : failure.cause + u". "_s + failure.remedy);
+}
+
+} // namespace
+
+Result<> controlServer(const ClusterWork &work, MonitorOptions options, const QString &node,
+                       NodeControl command)
+{
+    options.settings.installsService = false;
+    options.settings.hostsFile.clear();
+    ClusterMonitor monitor(work, std::move(options));
+    const NodeState state = monitor.inspector().inspect({node}).first();
+    if (state.failure)
+        return failOnNode(*state.failure);
+    if (state.lock)
+        return fail(Text::tr("A deployment to this node has not finished (%1). Wait until it ends, "
+                             "or deploy again")
+                        .arg(state.lock->holder));
+    const QString name = command == NodeControl::Start ? u"start"_s : u"restart"_s;
+    if (const NodeOutput result = monitor.inspector().run({{node, {name}}}).first(); result.failure)
+        return failOnNode(*result.failure);
+    return {};
+}
+
+Result<QString> readServerLog(const ClusterWork &work, const MonitorOptions &options,
+                              const QString &node, int maxLines)
+{
+    constexpr qsizetype kMaxLineLength = 2000;
+    ClusterMonitor monitor(work, options);
+    const NodeOutput result = monitor.inspector().run({{node, {u"log"_s}}}).first();
+    if (result.failure)
+        return failOnNode(*result.failure);
+    const QByteArrayList lines = result.output.trimmed().split('\n');
+    QStringList lastLines;
+    for (const QByteArray &line : lines.last(std::min<qsizetype>(maxLines, lines.size())))
+        lastLines.append(QString::fromUtf8(line.left(kMaxLineLength)));
+    return lastLines.join(u'\n');
+}
+
+} // namespace das

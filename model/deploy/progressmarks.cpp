@@ -1,0 +1,55 @@
+#include "deploy/progressmarks.h"
+
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString completedStepText(DeploymentStep step)
+{
+    switch (step) {
+    case DeploymentStep::Waiting:
+        break;
+    case DeploymentStep::Reached:
+        return Text::tr("Reached");
+    case DeploymentStep::Configured:
+        return Text::tr("Configured");
+    case DeploymentStep::Started:
+        return Text::tr("Started");
+    case DeploymentStep::Joined:
+        return Text::tr("Joined");
+    case DeploymentStep::Restored:
+        return Text::tr("Restored");
+    case DeploymentStep::Removed:
+        return Text::tr("Removed");
+    }
+    return Text::tr("Waiting");
+}
+
+ElementState progressCardState(const NodeProgress &node)
+{
+    if (node.hasFailed)
+        return {Mark::Error, Text::tr("Failed"), node.message};
+    if (node.isBusy())
+        return {Mark::Busy, Text::tr("In progress"), node.activity};
+    return {node.step == DeploymentStep::Joined ? Mark::Passed : Mark::Unknown,
+            completedStepText(node.step), node.message};
+}
+
+} // namespace
+
+TopologyState progressTopologyState(const ClusterPlan &plan, const QList<NodeProgress> &nodes)
+{
+    TopologyState state;
+    const QStringList boxIds = nodeBoxIds(plan);
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const auto node = std::ranges::find(nodes, plan.nodes[i].id, &NodeProgress::node);
+        state.elements[boxIds[i]] = progressCardState(node == nodes.end() ? NodeProgress() : *node);
+    }
+    return state;
+}
+
+} // namespace das

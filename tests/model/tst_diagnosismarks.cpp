@@ -1,0 +1,111 @@
+#include "cluster/diagnosismarks.h"
+
+#include "deploy/progressmarks.h"
+#include "plan/sampleplan.h"
+
+#include <QTest>
+
+namespace das {
+
+namespace {
+
+ClusterPlan pairPlan()
+{
+    return samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+}
+
+NodeDiagnosis nodeIn(ServerState state, std::optional<Severity> severity = {})
+{
+    NodeDiagnosis node{.node = u"node1"_s, .state = state};
+    if (severity)
+        node.issues.append({.id = u"x"_s, .severity = *severity, .message = u"The cause"_s});
+    return node;
+}
+
+/// Returns the marks of the arrows to the receivers, to the event store and to the index.
+QList<Mark> arrowMarks(const QList<EventHop> &hops)
+{
+    const TopologyState state = observedTopologyState(pairPlan(), {}, hops);
+    return {state.element(kPublishFlow).mark, state.element(kStoreFlow).mark,
+            state.element(kIndexFlow).mark};
+}
+
+EventHop hop(HopKind kind, HopOutcome outcome)
+{
+    return {.kind = kind, .outcome = outcome};
+}
+
+} // namespace
+
+class TestDiagnosisMarks : public QObject {
+    Q_OBJECT
+
+private slots:
+    void only_a_running_node_without_issues_passes_data()
+    {
+        using enum ServerState;
+        QTest::addColumn<NodeDiagnosis>("node");
+        QTest::addColumn<Mark>("mark");
+        QTest::newRow("unknown") << nodeIn(Unknown) << Mark::Unknown;
+        QTest::newRow("unreachable") << nodeIn(Unreachable) << Mark::Error;
+        QTest::newRow("stopped") << nodeIn(Stopped) << Mark::Error;
+        QTest::newRow("starting") << nodeIn(Starting) << Mark::Busy;
+        QTest::newRow("start has failed") << nodeIn(Starting, Severity::Error) << Mark::Error;
+        QTest::newRow("error") << nodeIn(Running, Severity::Error) << Mark::Error;
+        QTest::newRow("warning") << nodeIn(Running, Severity::Warning) << Mark::Warning;
+        QTest::newRow("hint") << nodeIn(Running, Severity::Hint) << Mark::Passed;
+    }
+    void only_a_running_node_without_issues_passes()
+    {
+        QFETCH(const NodeDiagnosis, node);
+        QTEST(cardStateOf(node).mark, "mark");
+        QTEST(markOfCluster({{nodeIn(ServerState::Running), node}}), "mark");
+    }
+
+    void nothing_passes_without_a_diagnosis()
+    {
+        QCOMPARE(markOfCluster({}), Mark::Unknown);
+        const TopologyState state = observedTopologyState(pairPlan(), {}, {});
+        QCOMPARE(state.element(u"node:node2"_s).mark, Mark::Unknown);
+        QCOMPARE(state.element(kDatabaseBox).mark, Mark::None);
+    }
+
+    void only_a_running_node_shows_its_duty()
+    {
+        NodeDiagnosis node = nodeIn(ServerState::Running);
+        node.receiverDuty = Duty::Standby;
+        QCOMPARE(cardStateOf(node).badges.value(0).text, u"Standby"_s);
+        node.state = ServerState::Stopped;
+        QVERIFY(cardStateOf(node).badges.isEmpty());
+    }
+
+    void arrows_show_how_far_the_event_has_come()
+    {
+        using enum HopKind;
+        using enum HopOutcome;
+        QCOMPARE(arrowMarks({hop(SignIn, Passed)}), QList<Mark>(3, Mark::None));
+        QCOMPARE(arrowMarks({hop(SignIn, Failed)}), (QList{Mark::Error, Mark::None, Mark::None}));
+        QCOMPARE(arrowMarks({hop(Send, Passed), hop(Store, Passed), hop(Index, Running)}),
+                 (QList{Mark::Passed, Mark::Passed, Mark::Busy}));
+        QCOMPARE(arrowMarks({hop(Send, Passed), hop(Store, Passed), hop(Store, NotReadBack)}),
+                 (QList{Mark::Passed, Mark::Unknown, Mark::None}));
+    }
+
+    void deployed_node_passes_only_when_it_has_joined()
+    {
+        const auto markOf = [](NodeProgress node) {
+            node.node = u"node1"_s;
+            return progressTopologyState(pairPlan(), {node}).element(u"node:node1"_s).mark;
+        };
+        QCOMPARE(markOf({.step = DeploymentStep::Started}), Mark::Unknown);
+        QCOMPARE(markOf({.step = DeploymentStep::Started, .activity = u"joins"_s}), Mark::Busy);
+        QCOMPARE(markOf({.step = DeploymentStep::Joined}), Mark::Passed);
+        QCOMPARE(markOf({.step = DeploymentStep::Joined, .hasFailed = true}), Mark::Error);
+        QCOMPARE(markOf({.step = DeploymentStep::Restored}), Mark::Unknown);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestDiagnosisMarks)
+#include "tst_diagnosismarks.moc"

@@ -1,0 +1,333 @@
+#include "cluster/nodecontrol.h"
+#include "deploy/deploymentrecords.h"
+#include "diagram/diagramview.h"
+#include "page/planpage.h"
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "profile/profilecatalog.h"
+#include "support/clirun.h"
+#include "support/fakenodes.h"
+#include "support/fileio.h"
+#include "support/networksandbox.h"
+#include "support/samplehomes.h"
+#include "support/serverprocess.h"
+#include "support/standinjava.h"
+#include "support/standinreceiver.h"
+#include "support/wizarddriver.h"
+#include "topology/topologystate.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/issuesview.h"
+#include "widgets/stateicon.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QInputDialog>
+#include <QLabel>
+#include <QPushButton>
+#include <QTextBrowser>
+#include <QTimer>
+
+#include <csignal>
+#include <list>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+namespace {
+
+constexpr int kCheckTimeoutMs = 120'000;
+
+/// The wizard on its Cluster page.
+struct Page {
+    explicit Page(const ClusterPlan &plan) : driver(plan)
+    {
+        driver.wizard().resize(1180, 800);
+        driver.wizard().goToStep(u"cluster"_s);
+        view = driver.find<DiagramView>(u"clusterView"_s);
+    }
+
+    QString label(const QString &node) const { return view->card(u"node:"_s + node).label; }
+    QString headline() { return driver.find<QLabel>(u"clusterHeadline"_s)->text(); }
+    StepStatus status() { return driver.wizard().page(u"cluster"_s)->status(); }
+    QString firstRow()
+    {
+        return driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).title;
+    }
+    ColourRole arrowColour(const QString &id) const
+    {
+        return std::ranges::find(view->diagram().arrows, id, &DiagramArrow::id)->colour;
+    }
+    void saveScreenshot(const QString &name)
+    {
+        for (int pass = 0; pass < 3; ++pass) // Each pass updates one level of nested layouts.
+            QApplication::processEvents();
+        driver.saveScreenshot(name);
+    }
+    bool hasGreenIcon() const
+    {
+        return std::ranges::count(view->diagram().icons, ColourRole::Passed, &DiagramIcon::colour) >
+               0;
+    }
+    bool waitForLabel(const QString &node, const QString &state) const
+    {
+        return QTest::qWaitFor([&] { return label(node).section(u", "_s, 1, 1) == state; },
+                               kCheckTimeoutMs);
+    }
+
+    test::WizardDriver driver;
+    DiagramView *view = nullptr;
+};
+
+ClusterPlan remotePair()
+{
+    return samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+}
+
+} // namespace
+
+/// Runs the real node.sh on seven installation folders on this computer, with a stand-in for Java.
+/// The tests of signing in use a stand-in for ssh.
+class TestClusterPage : public QObject {
+    Q_OBJECT
+
+    test::NetworkSandbox m_network;
+    QTemporaryDir m_folder;
+    test::StandInJava m_java;
+    ClusterPlan m_plan;
+
+    Result<> start(const QString &node) const
+    {
+        return controlServer({m_plan, {}, {}, profileById(m_plan.product)},
+                             {.settings = {.areOnThisComputer = true}}, node, NodeControl::Start);
+    }
+    int processOf(const QString &node) const
+    {
+        return test::StandInJava::serverProcessId(m_plan.node(node)->home);
+    }
+    bool kill(const QString &node) const
+    {
+        return processOf(node) > 0 && ::kill(processOf(node), SIGKILL) == 0;
+    }
+
+private slots:
+    void initTestCase()
+    {
+        if (!m_network.enter())
+            DAS_SKIP_UNPRIVILEGED("this user may not create a network namespace");
+        m_plan = test::samplePlanWithHomes(m_folder.path());
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
+        qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
+        qputenv("JAVA_HOME", m_java.home().toUtf8());
+        const test::CliRun run =
+            test::runCliCommand({u"deploy"_s, test::samplePlanPath(m_folder.path()), u"--local"_s});
+        QVERIFY2(run.exitCode == 0, run.err.constData());
+        m_java.setPorts({4000, 9443, 7611, 7711, 9611, 9711});
+        for (const NodePlan &node : std::as_const(m_plan.nodes))
+            QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
+    }
+
+    void no_host_is_contacted_until_the_user_asks()
+    {
+        const test::FakeNodes nodes;
+        Page page(remotePair());
+        QCOMPARE(page.headline(), u"The nodes are not checked"_s);
+        QCOMPARE(page.label(u"node1"_s), u"node1, Unknown"_s);
+        QVERIFY(!page.hasGreenIcon());
+        QVERIFY(!page.driver.find(u"sendTestEventButton"_s)->isEnabled());
+        QVERIFY(!nodes.takeWasContacted());
+        page.saveScreenshot(u"cluster-not-checked"_s);
+        page.driver.click(u"checkClusterButton"_s);
+        QVERIFY(page.waitForLabel(u"node1"_s, u"Stopped"_s));
+        QVERIFY(nodes.takeWasContacted());
+    }
+
+    void declined_host_key_leaves_the_node_unreachable()
+    {
+        const test::FakeNodes nodes;
+        nodes.setUnknownKey(remotePair().nodes[1].ip, "SHA256:abc");
+        Page page(remotePair());
+        page.driver.dialogs().shouldAcceptQuestions = false;
+        page.driver.click(u"checkClusterButton"_s);
+        QVERIFY(page.waitForLabel(u"node2"_s, u"Unreachable"_s));
+        QCOMPARE(page.driver.dialogs().confirmations.size(), 1);
+        page.view->selectCard(u"node:node2"_s);
+        QVERIFY(!page.driver.find(u"controlServerButton"_s)->isEnabled());
+
+        page.driver.dialogs().shouldAcceptQuestions = true;
+        page.driver.click(u"checkClusterButton"_s);
+        QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
+    }
+
+    void deployed_plan_opens_on_this_page_and_is_checked()
+    {
+        const test::FakeNodes nodes;
+        test::WizardDriver driver;
+        const QString file = driver.files().path(u"pair.dasplan"_s);
+        QVERIFY(writeFile(file, planToJson(remotePair()), kPublicFileMode));
+        QList<NodeProgress> progress = initialProgress(remotePair());
+        for (NodeProgress &node : progress) {
+            node.step = DeploymentStep::Joined;
+            node.hasChangedFiles = true;
+        }
+        recordDeployment(remotePair(), DeploymentKind::Deploy, progress);
+        QVERIFY(driver.session().open(file));
+        driver.wizard().showOpenedPlan();
+        QCOMPARE(driver.step(), u"cluster"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(driver.wizard().page(u"cluster"_s)->status().summary,
+                                  u"0 of 2 running"_s, kCheckTimeoutMs);
+    }
+
+    void running_cluster_is_green_only_while_it_is_watched()
+    {
+        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
+            const Result<> started = start(node.id);
+            QVERIFY2(started, qPrintable(started.error().text()));
+        }
+        // Every stand-in logs that it leads Spark, but only one real analyzer does.
+        const QString log = m_plan.node(u"analyzer2")->home + u"/repository/logs/wso2carbon.log"_s;
+        QVERIFY(
+            writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"), kPublicFileMode));
+        Page page(m_plan);
+        QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
+        page.saveScreenshot(u"cluster"_s);
+        QCOMPARE(page.label(u"analyzer2"_s), u"analyzer2, Running, Spark standby"_s);
+        QCOMPARE(page.label(u"receiver1"_s), u"receiver1, Running, Active"_s);
+        QCOMPARE(page.label(u"receiver2"_s), u"receiver2, Running, Standby"_s);
+        QCOMPARE(page.status().summary, u"7 of 7 running"_s);
+        QVERIFY(page.status().state == StepState::Complete);
+        QVERIFY(page.driver.find<ElidedLabel>(u"clusterObservation"_s)->text().contains(u':'));
+        QVERIFY(page.firstRow().contains("https://"_L1));
+
+        page.driver.wizard().goToStep(u"nodes"_s);
+        QTRY_VERIFY(page.status().state == StepState::NotVisited);
+        QVERIFY(page.status().summary.startsWith("7 of 7 running at "_L1));
+        page.driver.wizard().goToStep(u"cluster"_s);
+        QVERIFY(!page.hasGreenIcon());
+    }
+
+    void killed_node_turns_red_shows_its_log_and_can_be_started()
+    {
+        Page page(m_plan);
+        QVERIFY(page.waitForLabel(u"indexer2"_s, u"Running"_s));
+        QVERIFY(kill(u"indexer2"_s));
+        QVERIFY(page.waitForLabel(u"indexer2"_s, u"Stopped"_s));
+        QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
+        QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
+        QVERIFY(page.status().state == StepState::Error);
+        page.saveScreenshot(u"cluster-node-stopped"_s);
+
+        page.driver.click(u"showLogButton"_s);
+        const auto viewer = [&] {
+            return page.driver.wizard().findChild<QTextBrowser *>(u"helpText"_s);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(viewer() != nullptr, kCheckTimeoutMs);
+        QVERIFY(viewer()->toPlainText().contains("WSO2 Carbon started"_L1));
+        viewer()->window()->close();
+
+        page.driver.click(u"controlServerButton"_s);
+        QCOMPARE(page.label(u"indexer2"_s), u"indexer2, Starting"_s);
+        QVERIFY(page.waitForLabel(u"indexer2"_s, u"Running"_s));
+        QCOMPARE(page.driver.dialogs().shownTexts, QStringList());
+    }
+
+    void restart_asks_first()
+    {
+        Page page(m_plan);
+        QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
+        const int process = processOf(u"dashboard"_s);
+        page.view->selectCard(u"node:dashboard"_s);
+        page.driver.dialogs().shouldAcceptQuestions = false;
+        page.driver.click(u"controlServerButton"_s);
+        QCOMPARE(page.driver.dialogs().confirmations, QStringList{u"Restart dashboard?"_s});
+        QVERIFY(page.label(u"dashboard"_s).contains("Running"_L1));
+
+        page.driver.dialogs().shouldAcceptQuestions = true;
+        page.driver.click(u"controlServerButton"_s);
+        QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
+        QVERIFY(processOf(u"dashboard"_s) != process);
+    }
+
+    void log_is_limited_to_its_last_lines()
+    {
+        const Result<QString> log =
+            readServerLog({m_plan, {}, {}, profileById(m_plan.product)},
+                          {.settings = {.areOnThisComputer = true}}, u"dashboard"_s, 1);
+        QVERIFY(log);
+        QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),
+                 qPrintable(*log));
+    }
+
+    void dead_cluster_has_nothing_green()
+    {
+        Page page(m_plan);
+        QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
+        for (const NodePlan &node : std::as_const(m_plan.nodes))
+            QVERIFY(kill(node.id));
+        QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, u"0 of 7 running"_s, kCheckTimeoutMs);
+        QVERIFY(!page.hasGreenIcon());
+        QCOMPARE(page.driver.find<StateIcon>(u"clusterIcon"_s)->iconName(), u"error"_s);
+        page.saveScreenshot(u"cluster-dead"_s);
+    }
+
+    void test_event_marks_its_path_data()
+    {
+        QTest::addColumn<bool>("isPasswordRight");
+        QTest::newRow("arrives") << true;
+        QTest::newRow("access denied") << false;
+    }
+    void test_event_marks_its_path()
+    {
+        QFETCH(const bool, isPasswordRight);
+        const QTemporaryDir folder;
+        ClusterPlan plan = test::samplePlanWithHomes(folder.path());
+        const QSslConfiguration tls = test::selfSignedConfiguration(u"localhost"_s);
+        test::StandInBackend backend;
+        backend.password = "other";
+        std::list<test::StandInReceiver> servers;
+        for (NodePlan &node : plan.nodes) {
+            node.portOffset = 100;
+            servers.emplace_back(node, tls, backend);
+        }
+        QTimer deployer;
+        deployer.callOnTimeout([&] {
+            for (test::StandInReceiver &server : servers)
+                server.deployArtifactsFrom(plan.node(plan.deploymentSync.autoCommitNode)->home);
+        });
+        deployer.start(50);
+
+        Page page(plan);
+        QTRY_VERIFY_WITH_TIMEOUT(page.driver.find(u"sendTestEventButton"_s)->isEnabled(),
+                                 kCheckTimeoutMs);
+        page.driver.click(u"sendTestEventButton"_s);
+        const auto prompt = [] {
+            return qobject_cast<QInputDialog *>(QApplication::activeModalWidget());
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(prompt() != nullptr, kCheckTimeoutMs);
+        prompt()->setTextValue(isPasswordRight ? u"other"_s : u"wrong"_s);
+        prompt()->accept();
+        const auto *title = page.driver.find<ElidedLabel>(u"clusterDetailsTitle"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
+        page.saveScreenshot(isPasswordRight ? u"cluster-event"_s : u"cluster-event-denied"_s);
+        QCOMPARE(page.arrowColour(kPublishFlow),
+                 isPasswordRight ? ColourRole::Passed : ColourRole::Error);
+        QCOMPARE(page.arrowColour(kIndexFlow),
+                 isPasswordRight ? ColourRole::Passed : ColourRole::Link);
+    }
+
+    void node_is_not_started_during_a_deployment()
+    {
+        const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
+        QVERIFY(QDir().mkpath(lock));
+        QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
+        const Result<> started = start(m_plan.nodes[0].id);
+        QVERIFY(!started);
+        QVERIFY2(started.error().message.contains("alice@laptop"_L1),
+                 qPrintable(started.error().message));
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::TestClusterPage)
+#include "tst_clusterpage.moc"

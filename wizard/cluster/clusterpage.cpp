@@ -1,0 +1,278 @@
+#include "cluster/clusterpage.h"
+
+#include "cluster/clusterpanel.h"
+#include "cluster/diagnosismarks.h"
+#include "cluster/livecluster.h"
+#include "diagram/diagramview.h"
+#include "export/clientsteps.h"
+#include "topology/primitives.h"
+#include "topology/topologylayout.h"
+#include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/reader.h"
+#include "widgets/screenreader.h"
+#include "widgets/stateicon.h"
+
+#include <QDesktopServices>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QTextBrowser>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+StepState stepStateOfMark(Mark mark)
+{
+    switch (mark) {
+    case Mark::None:
+    case Mark::Unknown:
+        break;
+    case Mark::Busy:
+        return StepState::Running;
+    case Mark::Passed:
+        return StepState::Complete;
+    case Mark::Warning:
+        return StepState::Warning;
+    case Mark::Error:
+        return StepState::Error;
+    }
+    return StepState::NotVisited;
+}
+
+} // namespace
+
+ClusterPage::ClusterPage(PlanSession &session)
+    : PlanPage(session, u"cluster"_s, tr("The live state of the nodes.")),
+      m_cluster(new LiveCluster(session, *this)),
+      m_view(new DiagramView)
+{
+    m_cluster->setParent(this);
+    m_view->setObjectName(u"clusterView"_s);
+    addHeaderButtons();
+    addSummaryRow();
+    body()->addWidget(m_view, 1);
+    m_panel = new ClusterPanel(session, *m_cluster);
+    body()->addWidget(m_panel);
+    connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::followCluster);
+    connect(m_cluster, &LiveCluster::logRead, this, &ClusterPage::showLog);
+    connect(m_view, &DiagramView::selectionChanged, this, &ClusterPage::showSelection);
+    connect(m_view, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
+    connect(m_panel, &ClusterPanel::controlRequested, this, &ClusterPage::confirmAndControl);
+    connect(m_panel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
+}
+
+StepStatus ClusterPage::status() const
+{
+    const ClusterDiagnosis &last = m_cluster->lastDiagnosis();
+    if (last.nodes.isEmpty())
+        return {.summary = tr("Not checked"), .state = StepState::NotVisited};
+    const auto running =
+        std::ranges::count(last.nodes, ServerState::Running, &NodeDiagnosis::state);
+    const QString summary = tr("%1 of %2 running").arg(running).arg(last.nodes.size());
+    const Mark mark = markOfCluster(last);
+    if (!m_cluster->diagnosis().nodes.isEmpty())
+        return {.summary = summary, .state = stepStateOfMark(mark)};
+    // An old observation is shown with its time, and never as good.
+    return {.summary = tr("%1 at %2").arg(summary, m_cluster->observedAt().toString(u"HH:mm"_s)),
+            .state = mark == Mark::Error ? StepState::Error : StepState::NotVisited};
+}
+
+QString ClusterPage::helpText() const
+{
+    return tr("While this page is open, DAS Setup asks each node for its state every few seconds. "
+              "It uses the SSH settings of the Deploy page, and changes nothing. Select a node "
+              "with the mouse or the arrow keys to see its issues, to read its log, or to start "
+              "it. F8 selects the next node with an issue.") +
+           u"\n\n"_s +
+           tr("Send test event sends one event to each receiver, and reads it back from the event "
+              "store and the index. The arrows show how far it has come.");
+}
+
+bool ClusterPage::goToNextItem(bool forward)
+{
+    const QList<DiagramBox> &cards = m_view->cards();
+    const TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(), {});
+    qsizetype index = m_view->indexOfCard(m_view->selectedCard().id);
+    for (qsizetype tried = 0; tried < cards.size(); ++tried) {
+        index =
+            (forward ? index + 1 : std::max<qsizetype>(index, 0) + cards.size() - 1) % cards.size();
+        if (state.element(cards[index].id).mark >= Mark::Warning) {
+            m_view->setFocus(Qt::ShortcutFocusReason);
+            m_view->selectCard(cards[index].id);
+            return true;
+        }
+    }
+    return false;
+}
+
+void ClusterPage::load(const ClusterPlan & /*plan*/)
+{
+    showSummary();
+    showDrawing();
+    showSelection();
+}
+
+void ClusterPage::showEvent(QShowEvent *event)
+{
+    PlanPage::showEvent(event);
+    m_cluster->setWatched(true);
+}
+
+void ClusterPage::hideEvent(QHideEvent *event)
+{
+    PlanPage::hideEvent(event);
+    // QWizard also hides its current page for a moment when another page is added.
+    QMetaObject::invokeMethod(
+        m_cluster, [this] { m_cluster->setWatched(isVisible()); }, Qt::QueuedConnection);
+}
+
+void ClusterPage::addHeaderButtons()
+{
+    m_sendEvent = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
+    m_openDashboard = newButton(tr("Open &dashboard"), u"openDashboardButton"_s);
+    m_openConsole = newButton(tr("&Open console"), u"openConsoleButton"_s);
+    for (QPushButton *button : {m_sendEvent, m_openDashboard, m_openConsole})
+        headerButtonLayout()->addWidget(button, 0, Qt::AlignBottom);
+    connect(m_sendEvent, &QPushButton::clicked, this, [this] {
+        m_view->selectCard({});
+        m_cluster->sendTestEvent();
+    });
+    connect(m_openDashboard, &QPushButton::clicked, this, [this] {
+        QDesktopServices::openUrl(QUrl(dashboardUrl(*session().profile(), plan())));
+    });
+    connect(m_openConsole, &QPushButton::clicked, this,
+            [this] { QDesktopServices::openUrl(QUrl(consoleUrl(*session().profile(), plan()))); });
+}
+
+void ClusterPage::addSummaryRow()
+{
+    m_icon = new StateIcon;
+    m_icon->setObjectName(u"clusterIcon"_s);
+    m_icon->setAlignedToFirstLine(false);
+    m_icon->setIconSize(Grid(this).lines(1.2));
+    m_headline = newHeading({}, 1.15);
+    m_headline->setObjectName(u"clusterHeadline"_s);
+    m_detail = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_detail->setObjectName(u"clusterObservation"_s);
+    m_detail->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_check = newButton({}, u"checkClusterButton"_s);
+    auto *row = newLayout<QHBoxLayout>();
+    row->addWidget(m_icon);
+    row->addWidget(m_headline);
+    row->addWidget(m_detail, 1);
+    row->addWidget(m_check);
+    body()->addLayout(row);
+    connect(m_check, &QPushButton::clicked, m_cluster, &LiveCluster::checkNow);
+}
+
+void ClusterPage::followCluster()
+{
+    if (isVisible()) {
+        load(plan());
+        selectNewFailure();
+    }
+    if (const StepStatus current = status(); std::exchange(m_reportedStatus, current) != current)
+        emit statusChanged();
+}
+
+void ClusterPage::showSummary()
+{
+    const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
+    const bool canConnect = m_cluster->canConnect();
+    Mark mark = markOfCluster(diagnosis);
+    QString headline = tr("The nodes are not checked");
+    QString detail = canConnect ? tr("Checking connects over SSH and changes nothing.")
+                                : tr("Enter the address and folder of each node first.");
+    if (!diagnosis.nodes.isEmpty()) {
+        headline = diagnosis.summary();
+        detail = tr("Observed at %1").arg(m_cluster->observedAt().toString(u"HH:mm:ss"_s));
+    } else if (m_cluster->isWatching()) {
+        mark = Mark::Busy;
+        headline = tr("Checking the nodes...");
+        detail.clear();
+    }
+    m_icon->setIcon(markIcon(mark));
+    m_detail->setText(detail);
+    if (headline != m_headline->text()) {
+        m_headline->setText(headline);
+        announce(*m_headline, headline);
+    }
+    m_check->setText(m_cluster->isWatching() ? tr("Chec&k again") : tr("Chec&k nodes"));
+    m_check->setEnabled(canConnect);
+    m_openConsole->setEnabled(canConnect);
+    m_openDashboard->setEnabled(canConnect &&
+                                !dashboardUrl(*session().profile(), plan()).isEmpty());
+    const std::optional<SentTestEvent> &event = m_cluster->testEvent();
+    m_sendEvent->setEnabled(
+        !(event && event->isRunning) &&
+        std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0);
+}
+
+void ClusterPage::showDrawing()
+{
+    const std::optional<SentTestEvent> &event = m_cluster->testEvent();
+    TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(),
+                                                event ? event->result.hops : QList<EventHop>());
+    const QStringList boxIds = nodeBoxIds(plan());
+    const QHash<QString, NodeControl> &commands = m_cluster->runningCommands();
+    for (qsizetype i = 0; i < boxIds.size(); ++i) {
+        if (const auto command = commands.find(plan().nodes[i].id); command != commands.end())
+            state.elements[boxIds[i]] = {
+                Mark::Busy, *command == NodeControl::Start ? tr("Starting") : tr("Restarting")};
+    }
+    m_view->setDiagram(layoutTopology(plan(), session().profile(), state));
+}
+
+/// Selects a node that has just failed, unless the user is looking at another card or a test event.
+void ClusterPage::selectNewFailure()
+{
+    const QList<NodeDiagnosis> &nodes = m_cluster->diagnosis().nodes;
+    if (nodes.isEmpty())
+        return;
+    const QStringList failedBefore = std::exchange(m_failedNodes, {});
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        if (cardStateOf(nodes[i]).mark != Mark::Error)
+            continue;
+        m_failedNodes.append(nodes[i].node);
+        if (!failedBefore.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&
+            !m_cluster->testEvent())
+            m_view->selectCard(nodeBoxIds(plan()).value(i));
+    }
+}
+
+void ClusterPage::showSelection()
+{
+    m_panel->showNode(plan().nodes.value(nodeBoxIds(plan()).indexOf(m_view->selectedCard().id)).id);
+}
+
+void ClusterPage::confirmAndControl(const QString &node, NodeControl command)
+{
+    const auto run = [this, node, command](bool isConfirmed) {
+        if (!isConfirmed)
+            return;
+        m_view->setFocus(); // The button is disabled while the command runs.
+        m_cluster->control(node, command);
+    };
+    if (command == NodeControl::Start)
+        return run(true);
+    dialogs().confirm(tr("Restart %1?").arg(node),
+                      tr("The server stops, and does no work until it has started again. This can "
+                         "take several minutes."),
+                      tr("&Restart"), tr("Cancel"), run);
+}
+
+void ClusterPage::showLog(const QString &node, const QString &text)
+{
+    QTextBrowser *viewer = openTextViewer(window(), tr("End of the log of %1").arg(node));
+    viewer->window()->resize(window()->size() * 0.9);
+    viewer->setFont(monospaceFont());
+    viewer->setPlainText(text.isEmpty() ? tr("The server has not written a log.") : text);
+    viewer->moveCursor(QTextCursor::End);
+}
+
+} // namespace das

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "page/planpage.h"
+
+class QLabel;
+class QPushButton;
+
+namespace das {
+
+class ClusterPanel;
+class DiagramView;
+class ElidedLabel;
+class LiveCluster;
+class StateIcon;
+enum class NodeControl : quint8;
+
+/// The last page, which shows the live state of the nodes on the drawing.
+class ClusterPage : public PlanPage {
+    Q_OBJECT
+
+public:
+    explicit ClusterPage(PlanSession &session);
+
+    StepStatus status() const override;
+    QString helpText() const override;
+    /// Selects the next node that has an error or a warning.
+    bool goToNextItem(bool forward) override;
+
+protected:
+    void load(const ClusterPlan &plan) override;
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void addHeaderButtons();
+    void addSummaryRow();
+    void followCluster();
+    void showSummary();
+    void showDrawing();
+    void selectNewFailure();
+    void showSelection();
+    void confirmAndControl(const QString &node, NodeControl command);
+    void showLog(const QString &node, const QString &text);
+
+    LiveCluster *m_cluster;
+    QPushButton *m_openDashboard = nullptr;
+    QPushButton *m_openConsole = nullptr;
+    QPushButton *m_sendEvent = nullptr;
+    StateIcon *m_icon = nullptr;
+    QLabel *m_headline = nullptr;
+    ElidedLabel *m_detail = nullptr;
+    QPushButton *m_check = nullptr;
+    DiagramView *m_view;
+    ClusterPanel *m_panel = nullptr;
+    StepStatus m_reportedStatus;
+    QStringList m_failedNodes; ///< The nodes that had an error in the previous diagnosis.
+};
+
+} // namespace das

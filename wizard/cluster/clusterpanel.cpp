@@ -1,0 +1,157 @@
+#include "cluster/clusterpanel.h"
+
+#include "cluster/diagnosismarks.h"
+#include "export/clientsteps.h"
+#include "runbook/commandblock.h"
+#include "session/plansession.h"
+#include "steps/stepstatus.h"
+#include "topology/primitives.h"
+#include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/screenreader.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qreal kPanelRowsLines = 5;
+
+IssueRow plainRow(const QString &icon, const QString &title, const QString &detail = {})
+{
+    return {.icon = icon,
+            .title = title,
+            .detail = detail,
+            .clipboardText = (title + u' ' + detail).trimmed()};
+}
+
+QList<IssueRow> rowsOfNode(const NodeDiagnosis &node)
+{
+    QList<IssueRow> rows;
+    for (const Issue &issue : node.issues)
+        rows.append(toIssueRow(issue));
+    if (node.state == ServerState::Unknown && rows.isEmpty())
+        return {plainRow(markIcon(Mark::Unknown), ClusterPanel::tr("The state is not known"))};
+    const QString details = node.details.join(u" · "_s);
+    if (rows.isEmpty())
+        rows.append(plainRow(markIcon(cardStateOf(node).mark),
+                             ClusterPanel::tr("No issues were found"), details));
+    else if (!details.isEmpty())
+        rows.append(plainRow(u"hint"_s, ClusterPanel::tr("Details"), details));
+    return rows;
+}
+
+/// Returns the steps of a test event. Those that have not passed come first, then the newest.
+QList<IssueRow> rowsOfHops(QList<EventHop> hops)
+{
+    std::ranges::reverse(hops);
+    std::ranges::stable_sort(hops, {},
+                             [](const EventHop &hop) { return hop.outcome == HopOutcome::Passed; });
+    QList<IssueRow> rows;
+    for (const EventHop &hop : std::as_const(hops)) {
+        rows.append(plainRow(markIcon(markOfHop(hop.outcome)),
+                             u"%1 (%2)"_s.arg(hopTitle(hop.kind), hop.node),
+                             withAdvice(hop.message, {hop.remedy})));
+    }
+    return rows;
+}
+
+QList<IssueRow> rowsOfAddresses(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QStringList lines;
+    if (const QString url = dashboardUrl(profile, plan); !url.isEmpty())
+        lines.append(ClusterPanel::tr("Dashboard: %1").arg(url));
+    lines.append(ClusterPanel::tr("Management console: %1").arg(consoleUrl(profile, plan)));
+    lines.append(ClusterPanel::tr("The default user is admin, with the password admin."));
+    return {plainRow(u"hint"_s, lines.first(), lines.sliced(1).join(QChar::LineSeparator))};
+}
+
+} // namespace
+
+ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
+    : m_session(session),
+      m_cluster(cluster),
+      m_title(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
+      m_showLog(newButton(tr("Show &log"), u"showLogButton"_s)),
+      m_control(newButton({}, u"controlServerButton"_s)),
+      m_copySettings(
+          newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
+      m_rows(new IssuesView(u"clusterDetails"_s, tr("Details")))
+{
+    m_title->setObjectName(u"clusterDetailsTitle"_s);
+    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_rows->setFixedHeight(Grid(this).lines(kPanelRowsLines));
+    auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
+    auto *head = newLayout<QHBoxLayout>();
+    head->addWidget(m_title, 1);
+    for (QPushButton *button : {m_showLog, m_control, m_copySettings})
+        head->addWidget(button);
+    column->addLayout(head);
+    column->addWidget(m_rows);
+    connect(m_showLog, &QPushButton::clicked, this, [this] { m_cluster.readLog(m_node); });
+    connect(m_control, &QPushButton::clicked, this,
+            [this] { emit controlRequested(m_node, m_offeredCommand); });
+    connect(m_copySettings, &QPushButton::clicked, this, &ClusterPanel::copyPublisherSettings);
+    connect(m_rows, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
+}
+
+void ClusterPanel::showNode(const QString &node)
+{
+    m_node = node;
+    m_showLog->setVisible(!node.isEmpty());
+    m_control->setVisible(!node.isEmpty());
+    m_copySettings->setVisible(node.isEmpty());
+    if (node.isEmpty())
+        return showCluster();
+
+    const NodeDiagnosis *found = m_cluster.diagnosis().find(node);
+    const NodeDiagnosis diagnosis = found == nullptr ? NodeDiagnosis() : *found;
+    const bool hasAnswered =
+        diagnosis.state != ServerState::Unknown && diagnosis.state != ServerState::Unreachable;
+    m_title->setText(
+        tr("%1 (%2): %3")
+            .arg(node, m_session.plan().node(node)->ip, cardStateOf(diagnosis).status));
+    m_rows->setRows(rowsOfNode(diagnosis));
+    m_offeredCommand = m_cluster.runningCommands().value(
+        node, hasAnswered && diagnosis.state != ServerState::Stopped ? NodeControl::Restart
+                                                                     : NodeControl::Start);
+    m_control->setText(m_offeredCommand == NodeControl::Start ? tr("&Start") : tr("Re&start..."));
+    m_control->setEnabled(hasAnswered && !m_cluster.runningCommands().contains(node));
+    m_showLog->setEnabled(hasAnswered && !m_cluster.isReadingLog());
+}
+
+void ClusterPanel::showCluster()
+{
+    const bool hasAddresses = m_cluster.canConnect();
+    QList<IssueRow> rows;
+    QString title = tr("Addresses");
+    if (const std::optional<SentTestEvent> &event = m_cluster.testEvent()) {
+        rows = rowsOfHops(event->result.hops);
+        title = event->isRunning
+                    ? tr("Sending a test event...")
+                    : tr("Test event at %1: %2")
+                          .arg(event->startedAt.toString(u"HH:mm"_s), event->result.summary);
+        if (!event->isRunning && title != m_title->text())
+            announce(*this, title);
+    }
+    if (hasAddresses)
+        rows += rowsOfAddresses(*m_session.profile(), m_session.plan());
+    m_title->setText(title);
+    m_rows->setRows(rows);
+    m_copySettings->setEnabled(hasAddresses);
+}
+
+void ClusterPanel::copyPublisherSettings()
+{
+    QStringList parts;
+    for (const RunbookStep &step : clientSteps(*m_session.profile(), m_session.plan()))
+        parts += {step.title, step.note, step.text};
+    copyAndSay(parts.join(u"\n\n"_s), m_copySettings);
+}
+
+} // namespace das

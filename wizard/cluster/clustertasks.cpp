@@ -1,0 +1,122 @@
+#include "cluster/clustertasks.h"
+
+#include "page/planpage.h"
+#include "review/changesjob.h"
+#include "session/deploymentstate.h"
+
+#include <limits>
+
+namespace das {
+
+void ClusterTask::cancel()
+{
+    m_isCancelled = true;
+    m_cancellation.release();
+}
+
+void ClusterTask::pause(std::chrono::milliseconds duration)
+{
+    m_cancellation.tryAcquire(1, static_cast<int>(duration.count()));
+}
+
+void ClusterTask::post(const std::function<void()> &function)
+{
+    QMetaObject::invokeMethod(
+        &m_receiver,
+        [task = shared_from_this(), function] {
+            if (!task->isCancelled())
+                function();
+        },
+        Qt::QueuedConnection);
+}
+
+ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
+    : m_session(session),
+      m_page(page)
+{
+    // No task may wait for a thread, because a starting server can wait for the start of another.
+    m_threads.setMaxThreadCount(std::numeric_limits<int>::max());
+}
+
+ClusterTasks::~ClusterTasks()
+{
+    cancelAll();
+    m_threads.waitForDone();
+}
+
+std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
+{
+    auto task = std::make_shared<ClusterTask>(*this);
+    m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
+    m_tasks.append(task);
+    ClusterWork work = workOf(m_session);
+    work.secrets.clear(); // No task installs files.
+    m_threads.start(
+        [function, task, work, options = optionsFor(*task)] { function(*task, work, options); });
+    return task;
+}
+
+void ClusterTasks::cancelAll()
+{
+    for (const std::weak_ptr<ClusterTask> &weakTask : std::as_const(m_tasks)) {
+        if (const std::shared_ptr<ClusterTask> task = weakTask.lock())
+            task->cancel();
+    }
+}
+
+void ClusterTasks::forgetPasswords()
+{
+    m_sshPassword.clear();
+    m_sudoPassword.clear();
+}
+
+bool ClusterTasks::areNodesLocal() const
+{
+    return areNodesOnThisComputer(m_session.plan(), DeploymentState::of(m_session).access());
+}
+
+Dialogs &ClusterTasks::dialogs() const
+{
+    return m_page.dialogs();
+}
+
+MonitorOptions ClusterTasks::optionsFor(ClusterTask &task)
+{
+    MonitorOptions options{.access = DeploymentState::of(m_session).access()};
+    if (options.access.password.isEmpty())
+        options.access.password = m_sshPassword;
+    options.access.sudoPassword = m_sudoPassword;
+    options.settings.areOnThisComputer = areNodesLocal();
+    options.isCancelled = [&task] { return task.isCancelled(); };
+    options.signIn.trustHostKeys = [this, &task](const QList<HostKey> &keys) {
+        return task.ask<bool>([this, keys](const auto &answer) { askToTrust(keys, answer); });
+    };
+    options.signIn.askForPassword = [this, &task](PasswordKind kind, const QString &host) {
+        return task.ask<QString>(
+            [this, kind, host](const auto &answer) { askForPassword(kind, host, answer); });
+    };
+    return options;
+}
+
+void ClusterTasks::askToTrust(const QList<HostKey> &keys,
+                              const std::function<void(bool)> &answer) const
+{
+    QStringList lines{tr("Compare the fingerprints with those of the hosts."), QString()};
+    for (const HostKey &key : keys)
+        lines.append(key.host + u"  "_s + key.fingerprint);
+    dialogs().confirm(tr("Trust %n unknown host keys?", nullptr, static_cast<int>(keys.size())),
+                      lines.join(u'\n'), tr("&Trust"), tr("Cancel"), answer);
+}
+
+void ClusterTasks::askForPassword(PasswordKind kind, const QString &host,
+                                  const std::function<void(QString)> &answer)
+{
+    const bool isForSsh = kind == PasswordKind::Ssh;
+    const QString label = isForSsh ? tr("Password for SSH on %1") : tr("Password for sudo on %1");
+    dialogs().askForPassword(label.arg(host), [this, isForSsh, answer](const QString &password) {
+        (isForSsh ? m_sshPassword : m_sudoPassword) = password;
+        answer(password);
+    });
+}
+
+} // namespace das

@@ -1,0 +1,92 @@
+#pragma once
+
+#include "cluster/clustermonitor.h"
+
+#include <QObject>
+#include <QSemaphore>
+#include <QThreadPool>
+
+#include <atomic>
+#include <future>
+#include <memory>
+
+namespace das {
+
+class Dialogs;
+class PlanPage;
+class PlanSession;
+
+/// Connects a function that runs in a worker thread with the GUI thread. All functions are
+/// thread-safe.
+class ClusterTask : public std::enable_shared_from_this<ClusterTask> {
+public:
+    explicit ClusterTask(QObject &receiver) : m_receiver(receiver) {}
+
+    void cancel();
+    bool isCancelled() const { return m_isCancelled; }
+    /// Blocks for `duration`, or until the task is cancelled.
+    void pause(std::chrono::milliseconds duration);
+
+    /// Calls `function` in the GUI thread, unless the task has been cancelled by then.
+    void post(const std::function<void()> &function);
+
+    /// Calls `question` in the GUI thread, and blocks until the callback that it gets is called.
+    /// Returns a default-constructed answer if the task is cancelled.
+    template <typename Answer>
+    Answer ask(const std::function<void(const std::function<void(Answer)> &)> &question)
+    {
+        const auto promise = std::make_shared<std::promise<Answer>>();
+        std::future<Answer> answer = promise->get_future();
+        post([question, promise] {
+            question([promise](Answer value) { promise->set_value(value); });
+        });
+        while (answer.wait_for(std::chrono::milliseconds(100)) != std::future_status::ready) {
+            if (isCancelled())
+                return {};
+        }
+        return answer.get();
+    }
+
+private:
+    QObject &m_receiver;
+    std::atomic_bool m_isCancelled = false;
+    QSemaphore m_cancellation;
+};
+
+/// Runs functions that contact the nodes, each in a thread of its own, and shows their questions
+/// about host keys and passwords as dialogs.
+class ClusterTasks : public QObject {
+    Q_OBJECT
+
+public:
+    using Function =
+        std::function<void(ClusterTask &task, const ClusterWork &work, const MonitorOptions &)>;
+
+    ClusterTasks(PlanSession &session, const PlanPage &page);
+    /// Cancels all tasks and waits for their threads.
+    ~ClusterTasks() override;
+
+    /// Runs `function` for the session's current plan, whose product must be supported.
+    std::shared_ptr<ClusterTask> start(const Function &function);
+    void cancelAll();
+    /// Discards the passwords that the dialogs have asked for, so that the next task asks again.
+    void forgetPasswords();
+    /// Returns true if the nodes are inspected on this computer, without any connection.
+    bool areNodesLocal() const;
+    Dialogs &dialogs() const;
+
+private:
+    MonitorOptions optionsFor(ClusterTask &task);
+    void askToTrust(const QList<HostKey> &keys, const std::function<void(bool)> &answer) const;
+    void askForPassword(PasswordKind kind, const QString &host,
+                        const std::function<void(QString)> &answer);
+
+    PlanSession &m_session;
+    const PlanPage &m_page;
+    QString m_sshPassword;
+    QString m_sudoPassword;
+    QList<std::weak_ptr<ClusterTask>> m_tasks;
+    QThreadPool m_threads;
+};
+
+} // namespace das

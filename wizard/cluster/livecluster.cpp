@@ -1,0 +1,224 @@
+#include "cluster/livecluster.h"
+
+#include "page/dialogs.h"
+#include "session/deploymentstate.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace das {
+
+namespace {
+
+constexpr std::chrono::milliseconds kPauseBetweenChecks = 3s;
+/// A diagnosis expires if no newer one follows in this time, for example because a host hangs.
+constexpr std::chrono::milliseconds kDiagnosisLifetime = 30s;
+constexpr int kShownLogLines = 1000;
+
+bool haveSameServerStates(const ClusterDiagnosis &a, const ClusterDiagnosis &b)
+{
+    return std::ranges::equal(a.nodes, b.nodes, [](const NodeDiagnosis &x, const NodeDiagnosis &y) {
+        return x.state == y.state;
+    });
+}
+
+} // namespace
+
+LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
+    : m_session(session),
+      m_plan(session.plan()),
+      m_tasks(session, page)
+{
+    m_expiryTimer.setSingleShot(true);
+    connect(&m_expiryTimer, &QTimer::timeout, this, &LiveCluster::discardObservations);
+    connect(&session, &PlanSession::planReplaced, this, &LiveCluster::forgetPlan);
+    connect(&session, &PlanSession::planChanged, this, &LiveCluster::followPlan);
+}
+
+bool LiveCluster::canConnect() const
+{
+    const auto isComplete = [](const NodePlan &node) {
+        return !node.id.isEmpty() && !node.ip.isEmpty() && !node.home.isEmpty();
+    };
+    // An invalid address or folder must never reach ssh or a shell.
+    const auto isNodeError = [](const Issue &issue) { return issue.severity == Severity::Error; };
+    return !m_plan.nodes.isEmpty() && std::ranges::all_of(m_plan.nodes, isComplete) &&
+           m_session.profile() != nullptr &&
+           std::ranges::none_of(m_session.issuesForSettings({u"nodes/*/id"_s, u"nodes/*/ip"_s,
+                                                             u"nodes/*/home"_s, u"ssh"_s}),
+                                isNodeError);
+}
+
+void LiveCluster::setWatched(bool isWatched)
+{
+    if (std::exchange(m_isWatched, isWatched) != isWatched)
+        restartWatch();
+}
+
+void LiveCluster::checkNow()
+{
+    if (std::ranges::count(m_lastDiagnosis.nodes, ServerState::Unreachable, &NodeDiagnosis::state) >
+        0)
+        m_tasks.forgetPasswords(); // One of them may have been mistyped.
+    m_hasUserAsked = true;
+    restartWatch();
+}
+
+QDateTime LiveCluster::observedAt() const
+{
+    QDateTime oldest;
+    for (const NodeDiagnosis &node : m_lastDiagnosis.nodes) {
+        if (node.observedAt.isValid() && (!oldest.isValid() || node.observedAt < oldest))
+            oldest = node.observedAt;
+    }
+    return oldest.toLocalTime();
+}
+
+void LiveCluster::control(const QString &node, NodeControl command)
+{
+    m_commands.insert(node, command);
+    const auto finish = [this, node](const Result<> &result) {
+        m_commands.remove(node);
+        restartWatch(); // The last diagnosis may be from before the end of the command.
+        if (!result)
+            m_tasks.dialogs().showError(tr("%1 was not started").arg(node), result.error());
+    };
+    m_tasks.start([=](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
+        task.post(
+            [finish, result = controlServer(work, options, node, command)] { finish(result); });
+    });
+    emit changed();
+}
+
+void LiveCluster::readLog(const QString &node)
+{
+    m_isReadingLog = true;
+    const auto finish = [this, node](const Result<QString> &log) {
+        m_isReadingLog = false;
+        emit changed();
+        if (log)
+            emit logRead(node, *log);
+        else
+            m_tasks.dialogs().showError(tr("The log of %1 cannot be read").arg(node), log.error());
+    };
+    m_tasks.start([=](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
+        task.post(
+            [finish, log = readServerLog(work, options, node, kShownLogLines)] { finish(log); });
+    });
+    emit changed();
+}
+
+void LiveCluster::sendTestEvent()
+{
+    m_testEvent = SentTestEvent{QDateTime::currentDateTime()};
+    const QString password = m_session.secrets().value(kAdminPasswordName);
+    const auto finish = [this](const TestEventResult &result) {
+        m_testEvent->result = result;
+        m_testEvent->isRunning = false;
+        emit changed();
+    };
+    m_tasks.start([this, password, finish](ClusterTask &task, const ClusterWork &work,
+                                           const MonitorOptions &options) {
+        ClusterMonitor monitor(work, options);
+        monitor.refresh();
+        const TestEventResult result = das::sendTestEvent(monitor, eventOptions(task, password));
+        task.post([finish, result] { finish(result); });
+    });
+    emit changed();
+}
+
+void LiveCluster::followPlan()
+{
+    if (m_plan == m_session.plan())
+        return;
+    m_plan = m_session.plan();
+    m_lastDiagnosis = {};
+    restartWatch();
+}
+
+void LiveCluster::forgetPlan()
+{
+    m_tasks.cancelAll();
+    m_tasks.forgetPasswords();
+    m_plan = m_session.plan();
+    m_hasUserAsked = false;
+    m_isReadingLog = false;
+    m_commands.clear();
+    m_testEvent.reset();
+    m_lastDiagnosis = {};
+    restartWatch();
+}
+
+void LiveCluster::restartWatch()
+{
+    if (m_watch != nullptr)
+        std::exchange(m_watch, nullptr)->cancel();
+    if (m_isWatched && canConnect() &&
+        (m_hasUserAsked || DeploymentState::of(m_session).isRunning() || m_tasks.areNodesLocal())) {
+        m_watch = m_tasks.start(
+            [this](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
+                ClusterMonitor monitor(work, options);
+                while (!task.isCancelled()) {
+                    task.post([this, diagnosis = monitor.refresh()] { takeDiagnosis(diagnosis); });
+                    task.pause(kPauseBetweenChecks);
+                }
+            });
+    }
+    discardObservations();
+}
+
+void LiveCluster::takeDiagnosis(const ClusterDiagnosis &diagnosis)
+{
+    if (m_testEvent && !m_testEvent->isRunning && !haveSameServerStates(diagnosis, m_lastDiagnosis))
+        m_testEvent.reset();
+    m_diagnosis = m_lastDiagnosis = diagnosis;
+    m_expiryTimer.start(kDiagnosisLifetime);
+    emit changed();
+}
+
+void LiveCluster::discardObservations()
+{
+    m_expiryTimer.stop();
+    m_diagnosis = {};
+    if (m_testEvent && !m_testEvent->isRunning)
+        m_testEvent.reset();
+    emit changed();
+}
+
+/// Returns options whose callbacks go through `task`. This function runs in the task's thread.
+TestEventOptions LiveCluster::eventOptions(ClusterTask &task, const QString &password)
+{
+    TestEventOptions options{.password = password};
+    options.askPassword = [this, &task](const QString &user) {
+        const auto entered = task.ask<QString>([this, user](const auto &answer) {
+            m_tasks.dialogs().askForPassword(tr("Password of the DAS user %1").arg(user), answer);
+        });
+        return entered.isEmpty() ? std::nullopt : std::optional(entered);
+    };
+    options.confirmDeployment = [this, &task](const QString &question) {
+        return task.ask<bool>([this, question](const auto &answer) {
+            m_tasks.dialogs().ask(tr("Send a test event?"), question, tr("&Send test event"),
+                                  tr("Cancel"), answer);
+        });
+    };
+    options.reportHop = [this, &task](const EventHop &hop) {
+        task.post([this, hop] { takeHop(hop); });
+    };
+    options.isCancelled = [&task] { return task.isCancelled(); };
+    return options;
+}
+
+/// Adds `hop` to the test event, in place of the report of its beginning.
+void LiveCluster::takeHop(const EventHop &hop)
+{
+    m_testEvent->result.hops.removeIf([&hop](const EventHop &other) {
+        return other.outcome == HopOutcome::Running && other.kind == hop.kind &&
+               other.receiver == hop.receiver &&
+               (!hop.receiver.isEmpty() || other.node == hop.node);
+    });
+    m_testEvent->result.hops.append(hop);
+    emit changed();
+}
+
+} // namespace das
