@@ -86,6 +86,7 @@ set(sources
     work/clusterwork.cpp
     work/jobrun.cpp
     work/keptsnapshots.cpp
+    work/nodepasswords.cpp
     validate/clusterrules.cpp
     validate/databaserules.cpp
     validate/jarrules.cpp
@@ -180,6 +181,7 @@ set(sources
     cluster/testevent.cpp
     cluster/teststream.cpp
     deploy/ansiblerunner.cpp
+    deploy/changereview.cpp
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp

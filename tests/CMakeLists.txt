@@ -186,6 +186,7 @@ das_add_gui_test(wizard/tst_pastednodes LABELS gui)
 das_add_gui_test(wizard/tst_planrecovery LABELS gui)
 das_add_gui_test(wizard/tst_plansession LABELS gui)
 das_add_gui_test(wizard/tst_rememberedpasswords LABELS gui)
+das_add_gui_test(wizard/tst_reviewedfiles LABELS gui)
 das_add_gui_test(wizard/tst_packchoice LABELS gui threads)
 das_add_gui_test(wizard/tst_readcluster LABELS gui threads)
 # tst_rollouttarget starts programs, which clang 14's thread sanitizer does not support, so it has no "threads" label.

@@ -16,7 +16,6 @@ add_library(das_wizard STATIC
     databases/databasetests.cpp
     databases/serverrows.cpp
     databases/sqlview.cpp
-    deploy/ansibletarget.cpp
     deploy/backupsmodel.cpp
     deploy/backupstarget.cpp
     deploy/bundlestarget.cpp
@@ -26,7 +25,6 @@ add_library(das_wizard STATIC
     deploy/deploypasswords.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
-    deploy/foldertarget.cpp
     deploy/foundbackups.cpp
     deploy/homerestore.cpp
     deploy/homereviews.cpp
@@ -75,9 +73,13 @@ add_library(das_wizard STATIC
     product/packview.cpp
     review/changesjob.cpp
     review/changespage.cpp
+    review/changesummary.cpp
+    review/changesview.cpp
+    review/changetexts.cpp
     review/changetree.cpp
     review/changetreemodel.cpp
     review/diffview.cpp
+    review/passwordchange.cpp
     review/plannedchanges.cpp
     review/worddiff.cpp
     runbook/commandblock.cpp

@@ -5,6 +5,7 @@
 #include "change/computechanges.h"
 #include "change/linediff.h"
 #include "cli/secretsource.h"
+#include "deploy/changereview.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -102,19 +103,18 @@ void runDiff(CommandContext &context)
     }
     if (context.hasFlag(u"--sides"_s))
         return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
-    ClusterWork workInPreviewMode = *work;
-    workInPreviewMode.isPreview = true;
-    QList<NodeStart> nodeSources = startsAsTheyAre(workInPreviewMode);
-    if (!selectedNodeId.isEmpty())
-        nodeSources.removeIf([&selectedNodeId](const NodeStart &nodeSource) {
-            return nodeSource.node.id != selectedNodeId;
-        });
+    const auto reviewOfSelection = [&] {
+        ChangeReview review(*work);
+        if (!selectedNodeId.isEmpty())
+            review.selectNode(selectedNodeId);
+        return review;
+    };
+    const QList<NodeStart> nodeSources = reviewOfSelection().sources();
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
-    workInPreviewMode.secrets = work->secrets;
     qsizetype changedFileCount = 0;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         changedFileCount += diffs.size();
@@ -138,8 +138,7 @@ void runDiff(CommandContext &context)
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
-    if (const Result<> diffResult = forEachNode(workInPreviewMode, nodeSources, createDiffTask);
-        !diffResult)
+    if (const Result<> diffResult = reviewOfSelection().run(createDiffTask); !diffResult)
         return context.reportError(diffResult.error());
     printPackWarnings(*work, *packs, context);
     context.printJsonItems();
@@ -154,9 +153,9 @@ Command diffCommand()
     return {
         u"diff"_s,
         Text::tr("Shows every line that will change, as a unified diff"),
-        Text::tr(
-            "Compares the plan with the snapshots, the installation folders on this computer, or "
-            "the original files. Exit code 1: there are differences."),
+        Text::tr("Compares the plan with the snapshots, the installation folders on this computer, "
+                 "the last deployment over SSH from this computer, or "
+                 "the original files. Exit code 1: there are differences."),
         {u"das-setup diff orders.dasplan --node receiver1"_s,
          u"das-setup diff orders.dasplan --sides"_s},
         {planOption(),

@@ -262,6 +262,10 @@ Result<> reviewChanges(DeploymentRun &run)
         return {};
     }
     DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
+    for (const PendingChanges &pending : std::as_const(run.pending)) {
+        for (const PendingFileChange &file : pending.files)
+            review.files[pending.bundle.nodeId].append(file.path);
+    }
     for (const Wave &wave : std::as_const(run.schedule.waves))
         review.removedNodeCount += int(std::ranges::count_if(
             wave, [&run](const NodeStep &step) { return !run.work.plan.node(step.node); }));

@@ -31,6 +31,8 @@ struct DeploymentReview {
     QList<NodeProgress> nodes;
     int removedNodeCount = 0;  ///< The nodes that stop because the plan no longer has them.
     bool stopsServers = false; ///< True if a running server stops, even for a restart.
+    /// The paths of the files that will change, by node ID. Empty for an undo.
+    QMap<QString, QStringList> files = {};
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return

@@ -41,7 +41,7 @@ void readDatasources(PackFiles &files, Home &home)
             home.sources.append({info, type, element.place(), datasourceProperty(u"url"),
                                  datasourceProperty(u"username"),
                                  datasourceProperty(u"driverClassName"),
-                                 datasourceProperty(u"maxActive")});
+                                 datasourceProperty(u"maxActive"), password});
         }
     }
 }

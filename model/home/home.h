@@ -17,6 +17,7 @@ struct DataSource : DatasourceInfo {
     FileLocation place;
     ConfigValue urlValue, userValue, driver;
     ConfigValue maxPoolSize; ///< The maximum number of open connections (maxActive).
+    ConfigValue password;
 };
 
 /// A <mount> element of registry.xml, which maps a registry path to a shared database.

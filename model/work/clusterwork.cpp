@@ -9,6 +9,7 @@
 #include "support/text.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QFileInfo>
 #include <QSysInfo>
 
@@ -110,10 +111,21 @@ QList<NodeStart> startsOfBundles(const ClusterWork &work)
     return starts;
 }
 
+bool needsUnpacking(const NodePlan &node)
+{
+    const QFileInfo folder(node.localFolder);
+    return !node.localFolder.isEmpty() &&
+           (!folder.exists() || (folder.isDir() && QDir(node.localFolder)
+                                                       .isEmpty(QDir::AllEntries | QDir::Hidden |
+                                                                QDir::NoDotAndDotDot)));
+}
+
 QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
 {
     QList<NodeStart> starts = startsOfBundles(work);
     for (auto &[node, path] : starts) {
+        if (needsUnpacking(node))
+            continue;
         const bool prefersFolder = node.snapshot.isEmpty() || !node.localFolder.isEmpty();
         if (prefersFolder ? QFileInfo(node.folderOnThisComputer()).isDir() : isDeployedHere(node))
             path = node.folderOnThisComputer();

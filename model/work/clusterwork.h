@@ -38,6 +38,9 @@ struct NodeStart {
     QString path;
 };
 
+/// Returns true if the node has a local folder that is missing or empty.
+bool needsUnpacking(const NodePlan &node);
+
 /// Every node of the plan: from its snapshot, else from the stock pack.
 QList<NodeStart> startsOfBundles(const ClusterWork &work);
 /// The same, but from its home where that is a folder of this computer, and not as in its snapshot.

@@ -160,7 +160,7 @@ private slots:
         const PlannedChanges &changes = PlannedChanges::of(driver.session());
         QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(changes.preview().lines(), 6);
+        QCOMPARE(changes.preview().lineCount(), 6);
         driver.saveScreenshot(u"changes-of-snapshots"_s);
     }
 

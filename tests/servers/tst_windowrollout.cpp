@@ -1,6 +1,7 @@
 #include "page/dialogs.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "review/plannedchanges.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
 #include "support/mariadbserver.h"
@@ -75,6 +76,31 @@ class TestWindowRollout : public QObject {
                    entry.key().endsWith("/wso2carbon.pid"_L1);
         });
         return tree;
+    }
+
+    /// Returns the files that the Review page has shown, as "NODE/PATH".
+    QStringList reviewedFiles()
+    {
+        QStringList files;
+        for (const NodePreview &node : PlannedChanges::of(driver().session()).preview().nodes) {
+            for (const FilePreview &file : node.files)
+                files.append(node.nodeId + u'/' + file.change.path);
+        }
+        files.sort();
+        return files;
+    }
+
+    /// Returns the product's files that differ from `before`, as "NODE/PATH".
+    QStringList filesWrittenSince(const test::FolderSnapshot &before) const
+    {
+        QStringList files;
+        const test::FolderSnapshot now = homes();
+        for (const auto &[name, entry] : now.asKeyValueRange()) {
+            if (entry.content != before.value(name).content && !name.contains("/das-setup/"_L1))
+                files.append(name.section(u'/', 0, 0) + u'/' + name.section(u'/', 2));
+        }
+        files.sort();
+        return files;
     }
 
     /// Each has the pack where the plan wants it.
@@ -157,9 +183,12 @@ private slots:
 
     void cluster_is_deployed()
     {
+        QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kRollingOut);
+        const QStringList reviewed = reviewedFiles();
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s, kRollingOut);
         QCOMPARE(m_java.runningServerCount(), 7);
+        QCOMPARE(filesWrittenSince(m_before), reviewed);
         QVERIFY2(m_typist->enteredValueCount() <= kMaxTyped,
                  qPrintable(QString::number(m_typist->enteredValueCount())));
     }
@@ -187,6 +216,34 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kRollingOut);
         QCOMPARE(m_java.runningServerCount(), 0);
         QCOMPARE(test::firstDifference(homes(), m_before), QString());
+    }
+
+    void second_deployment_writes_only_the_reviewed_files()
+    {
+        const auto deployAll = [this] {
+            QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
+                                      kRollingOut);
+            driver().next();
+            QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kRollingOut);
+        };
+        driver().click(u"rolloutTargetRadio"_s);
+        driver().session().update({},
+                                  [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"512m"_s; });
+        press(Qt::Key_K, Qt::AltModifier);
+        deployAll();
+        QCOMPARE(headline(), u"7 nodes have joined the cluster"_s);
+        const test::FolderSnapshot first = homes();
+
+        driver().session().update({},
+                                  [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"600m"_s; });
+        QTRY_VERIFY_WITH_TIMEOUT(!reviewedFiles().isEmpty(), kRollingOut);
+        const QStringList reviewed = reviewedFiles();
+        QCOMPARE(reviewed, QStringList(u"analyzer1/bin/wso2server.sh"_s));
+        press(Qt::Key_K, Qt::AltModifier);
+        deployAll(); // This run only announces the restart.
+        QCOMPARE(headline(), u"1 node will change, one after another"_s);
+        deployAll();
+        QCOMPARE(filesWrittenSince(first), reviewed);
     }
 };
 

@@ -197,11 +197,12 @@ private slots:
     {
         SampleWizard sample;
         sample.openChanges();
-        QVERIFY(sample.driver.find(u"missingPasswords"_s)->isVisible());
+        const auto *notes = sample.driver.find<QLabel>(u"reviewNotes"_s);
+        QVERIFY(notes->text().contains(u"Enter the MySQL password"_s));
         QVERIFY(sample.driver.isNextEnabled());
         sample.driver.session().setSecrets(
             {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
-        QTRY_VERIFY(!sample.driver.find(u"missingPasswords"_s)->isVisible());
+        QTRY_COMPARE(notes->text(), u"Compared with the original files of the product pack."_s);
     }
 
     void missing_pack_is_reported_with_a_button_to_the_start_page()

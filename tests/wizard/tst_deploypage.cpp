@@ -12,8 +12,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QTableView>
-
-#include <algorithm>
+#include <QTextBrowser>
 
 using namespace Qt::StringLiterals;
 
@@ -141,56 +140,14 @@ private slots:
         QVERIFY(whole->text().contains(u"requires the pack's zip"_s));
     }
 
-    void ansible_export_equals_the_command_line_and_needs_no_password()
-    {
-        SampleWizard sample;
-        sample.driver.click(u"ansibleTargetCheck"_s);
-        QVERIFY(!sample.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
-        sample.driver.fill(u"ansibleFolderEdit"_s, sample.path(u"wizard"_s));
-        QTRY_VERIFY(sample.page()->isComplete());
-        const auto *model = sample.driver.find<QTableView>(u"ansibleTable"_s)->model();
-        const int last = model->rowCount() - 1;
-        QTRY_VERIFY(model->index(last, DeployModel::FilesColumn).data().toInt() > 0);
-        sample.driver.saveScreenshot(u"write-ansible-ready"_s);
-        sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Ansible files for 7 hosts created"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        sample.driver.saveScreenshot(u"write-ansible-done"_s);
-        const test::CliRun run =
-            test::runCliCommand({u"ansible"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s)});
-        QVERIFY2(run.exitCode == 0, run.err.constData());
-        const QMap<QString, QByteArray> written = readFilesBelow(sample.path(u"wizard"_s));
-        QVERIFY(written.contains(u"site.yml"_s));
-        QCOMPARE(written, readFilesBelow(sample.path(u"cli"_s)));
-        // The table promises what is there.
-        for (int row = 0; row < model->rowCount(); ++row) {
-            const QString name = model->index(row, DeployModel::NameColumn).data().toString();
-            const int files = model->index(row, DeployModel::FilesColumn).data().toInt();
-            const auto isInside = [&](const QString &path) { return path.startsWith(name); };
-            const auto found = std::ranges::count_if(written.keys(), isInside);
-            QVERIFY2(found == qMax(1, files), qPrintable(name));
-        }
-    }
-
-    void files_of_another_plan_are_replaced_only_after_confirmation_data()
-    {
-        QTest::addColumn<bool>("isAnsible");
-        QTest::addColumn<QString>("privateFile");
-        QTest::newRow("bundles") << false << u"receiver1.zip"_s;
-        QTest::newRow("playbooks") << true << u"group_vars/all/vault.yml"_s;
-    }
-
     void files_of_another_plan_are_replaced_only_after_confirmation()
     {
-        QFETCH(bool, isAnsible);
-        QFETCH(QString, privateFile);
+        const QString privateFile = u"receiver1.zip"_s;
         SampleWizard sample;
         const QString out = sample.path(u"out"_s);
         ClusterPlan plan = sample.driver.session().plan();
         plan.source = sample.driver.session().resolvePath(plan.source);
-        if (isAnsible)
-            sample.driver.click(u"ansibleTargetCheck"_s);
-        sample.driver.fill(isAnsible ? u"ansibleFolderEdit"_s : u"writeFolderEdit"_s, out);
+        sample.driver.fill(u"writeFolderEdit"_s, out);
         const auto create = [&](const QString &password) {
             sample.driver.session().setSecrets(
                 {{kDatabasePasswordName, password}, {kSvnPasswordName, password}});
@@ -241,7 +198,7 @@ private slots:
     {
         SampleWizard sample;
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
-        QVERIFY(sample.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
+        QTRY_VERIFY(sample.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
         QVERIFY(!sample.driver.isNextEnabled());
         QVERIFY(sample.driver.reason().contains(u"Enter the MySQL"_s));
         QVERIFY(!sample.page()->validatePage());
@@ -274,8 +231,7 @@ private slots:
     void spinner_animates_while_a_bundle_is_packed()
     {
         // A table of its own: the page sets its rows anew whenever it learns of something.
-        DeployModel model(u"Bundle"_s,
-                          {.title = u"Size"_s, .text = &DeployRow::last, .isNumber = true});
+        DeployModel model(u"Bundle"_s, {});
         model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
         QTableView table;
         table.setModel(&model);
@@ -301,7 +257,7 @@ private slots:
         QTRY_VERIFY(!sample.page()->blocksNavigation());
         QCOMPARE(sample.headline(), u"Stopped. Nothing was created"_s);
         QVERIFY(!QFileInfo::exists(sample.path(u"out"_s)));
-        QVERIFY(sample.page()->isComplete());
+        QTRY_VERIFY(sample.page()->isComplete());
     }
 
     void output_folder_is_opened_and_remembered()
@@ -320,7 +276,11 @@ private slots:
         sample.page()->setFolderOpener([&opened](const QUrl &url) { opened = url; });
         sample.driver.click(u"openFolderButton"_s);
         QCOMPARE(opened.toLocalFile(), sample.path(u"out"_s));
-        // Each plan has its own.
+        sample.driver.click(u"writeAlternativeButton"_s);
+        auto *runbook = sample.driver.wizard().findChild<QTextBrowser *>();
+        QVERIFY(runbook != nullptr && runbook->toPlainText().contains(u"receiver1"_s));
+        runbook->window()->close();
+        // Each plan has its own folder.
         const QString other = sample.path(u"other.dasplan"_s);
         QVERIFY(QFile::copy(sample.plan, other));
         for (const auto &[plan, folder] :

@@ -44,9 +44,6 @@ public:
     {
         driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
-        // What is found in the homes makes the target read them again.
-        QTRY_VERIFY_WITH_TIMEOUT(!driver.session().packs().homes.isEmpty(),
-                                 test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
                                   test::kBackgroundWorkTimeoutMs);
     }
@@ -272,8 +269,8 @@ private slots:
         sample.givePasswords();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"5 nodes will be changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(sample.stateOf(0), u"no installation folder in the plan"_s);
-        QCOMPARE(sample.stateOf(6), u"not on this computer"_s);
+        QCOMPARE(sample.stateOf(0), u"no folder chosen"_s);
+        QCOMPARE(sample.stateOf(6), u"no folder chosen"_s);
         sample.driver.saveScreenshot(u"write-homes-elsewhere"_s);
     }
 
@@ -351,7 +348,7 @@ private slots:
         QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
         QTRY_VERIFY(!sample.page()->blocksNavigation());
-        QCOMPARE(sample.headline(), u"Stopped. Nothing was changed"_s);
+        QCOMPARE(sample.headline(), u"Stopped. No node was configured"_s);
         QCOMPARE(sample.difference(), QString());
     }
 };

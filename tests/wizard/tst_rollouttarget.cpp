@@ -1,8 +1,9 @@
 #include "deploy/deployment.h"
+#include "deploy/deploymentrecords.h"
 #include "deploy/deploypage.h"
 #include "deploy/rolloutmarker.h"
 #include "deploy/rolloutmodel.h"
-#include "review/changesjob.h"
+#include "review/plannedchanges.h"
 #include "session/deploymentstate.h"
 #include "support/clirun.h"
 #include "support/fakenodes.h"
@@ -116,6 +117,31 @@ private slots:
             u"address"_s, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
         QThreadPool::globalInstance()->waitForDone();
         QVERIFY(!window.nodes.takeWasContacted());
+    }
+
+    void files_that_were_not_reviewed_are_shown_before_they_change()
+    {
+        WizardWithAnsible sample(false);
+        // The record makes the review expect nodes that match the plan, but they are unconfigured.
+        QList<NodeProgress> deployed = initialProgress(sample.plan());
+        for (NodeProgress &node : deployed) {
+            node.step = DeploymentStep::Joined;
+            node.hasChangedFiles = true;
+        }
+        recordDeployment(sample.plan(), DeploymentKind::Deploy, deployed);
+        sample.driver.click(u"writeRemedyButton"_s);
+        sample.givePasswords();
+        QCOMPARE(PlannedChanges::of(sample.driver.session()).preview().fileCount(), 0);
+        sample.page()->validatePage();
+        QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->blocksNavigation(),
+                                 test::kBackgroundWorkTimeoutMs);
+        QVERIFY2(sample.headline().contains(u"not reviewed"_s), qPrintable(sample.headline()));
+        QCOMPARE(sample.icon(0, RolloutModel::ConfiguredColumn), u"todo"_s);
+        sample.driver.saveScreenshot(u"rollout-not-reviewed"_s);
+        sample.driver.click(u"writeAlternativeButton"_s);
+        QVERIFY(sample.driver.dialogs().shownTexts.last().contains(
+            u"indexer1: repository/conf/carbon.xml"_s));
+        sample.deployUntil(u"7 nodes have joined the cluster"_s);
     }
 
     void nodes_are_checked_deployed_and_restored()

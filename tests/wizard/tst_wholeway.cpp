@@ -249,7 +249,7 @@ void WholeWayTest::review()
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
-    QVERIFY(changes.missingPasswords().isEmpty());
+    QVERIFY(changes.preview().passwords.missing.isEmpty());
     QCOMPARE(changes.preview().nodes.size(), m_sample.nodes.size());
     advanceToPage(u"write"_s);
 }

@@ -319,7 +319,7 @@ void TestWindowLeaks::hidden_password_cannot_be_copied()
 void TestWindowLeaks::no_deployment_target_leaks_a_password_data()
 {
     QTest::addColumn<QString>("target");
-    for (const QString &target : {u"bundles"_s, u"ansible"_s, u"homes"_s})
+    for (const QString &target : {u"bundles"_s, u"homes"_s})
         QTest::newRow(qPrintable(target)) << target;
 }
 
@@ -327,10 +327,7 @@ void TestWindowLeaks::no_deployment_target_leaks_a_password()
 {
     QFETCH(QString, target);
     goTo(u"write"_s);
-    const bool isAnsible = target == "ansible"_L1; // another form of bundles
-    m_person->click((isAnsible ? u"bundles"_s : target) + u"TargetRadio"_s);
-    if (isAnsible)
-        m_person->click(u"ansibleTargetCheck"_s);
+    m_person->click(target + u"TargetRadio"_s);
     const auto edits = m_person->driver().wizard().currentPage()->findChildren<QLineEdit *>();
     for (QLineEdit *edit : edits) {
         if (!edit->isVisible() || qobject_cast<PasswordField *>(edit) != nullptr)
@@ -399,7 +396,6 @@ void TestWindowLeaks::cleanupTestCase()
     for (const QString &place : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s,
                                  u"homes/receiver1/das-setup-backup"_s})
         QVERIFY2(!found.filter(place).isEmpty(), qPrintable(place));
-    QVERIFY(QFile::exists(m_root.filePath(u"out/ansible/site.yml"_s)));
     m_person.reset();
     qInstallMessageHandler(nullptr);
 }

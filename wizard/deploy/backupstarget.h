@@ -27,7 +27,7 @@ public:
     QString reasonNotReady() const override;
     DeployMessage ready() const override;
     void remedy() override;
-    bool needsPasswords() const override { return false; }
+    QStringList missingPasswords() const override { return {}; }
     bool needsPlan() const override { return false; }
     QString action() const override;
     void confirm(const std::function<void(bool)> &answer) override;

@@ -2,8 +2,6 @@
 
 #include "support/literals.h"
 
-#include <QLocale>
-
 namespace das {
 
 namespace {
@@ -49,18 +47,13 @@ QString stateTextOf(const DeployRow &row)
     return {};
 }
 
-QString filesOf(const DeployRow &row)
-{
-    return row.files > 0 ? QLocale().toString(row.files) : QString();
-}
-
 } // namespace
 
-DeployModel::DeployModel(const QString &name, const RowColumn<DeployRow> &last, QObject *parent)
-    : RowsModel({{name, &DeployRow::name},
-                 {tr("State"), stateTextOf, stateIconOf, stateTextOf},
-                 {.title = tr("Files"), .text = filesOf, .isNumber = true},
-                 last},
+DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &moreColumns,
+                         QObject *parent)
+    : RowsModel(QList<RowColumn<DeployRow>>{{nameTitle, &DeployRow::name},
+                                            {tr("State"), stateTextOf, stateIconOf, stateTextOf}} +
+                    moreColumns,
                 parent)
 {
 }

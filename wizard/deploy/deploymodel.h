@@ -6,31 +6,32 @@ namespace das {
 
 enum class DeployState : quint8 { Planned, Waiting, Writing, Done, Failed, Warned, LeftOut };
 
-/// What is written for one node, or for the whole cluster.
+/// A bundle or an installation folder in the table of the Deploy page.
 struct DeployRow {
-    QString name = {};   ///< "receiver1.zip", "receiver1"
-    QString text = {};   ///< what is said of its state; empty: what is said of every such state
-    QString last = {};   ///< the last column: a size, a folder
-    qsizetype files = 0; ///< 0: not known yet
+    QString name = {};   ///< The name of the bundle or node, such as "receiver1.zip".
+    QString text = {};   ///< The text for the state. If it is empty, a general text is shown.
+    QString last = {};   ///< The size of the bundle, or the path of the folder.
+    qsizetype files = 0; ///< The number of files that change in the folder.
     DeployState state = DeployState::Planned;
 
     bool operator==(const DeployRow &) const = default;
 };
 
-/// The table of the Write page.
+/// The table of the Deploy page for bundles and installation folders.
 class DeployModel : public RowsModel<DeployRow> {
     Q_OBJECT
 
 public:
-    enum Column : int { NameColumn, StateColumn, FilesColumn, LastColumn };
+    enum Column : int { NameColumn, StateColumn };
 
-    /// `name`: the title of the first column. The last one shows DeployRow::last.
-    DeployModel(const QString &name, const RowColumn<DeployRow> &last, QObject *parent = nullptr);
+    /// `nameTitle` is the title of the first column. `moreColumns` follow the state column.
+    DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &moreColumns,
+                QObject *parent = nullptr);
 
-    /// Rows before `row` are done, it is being written, those behind it wait; rows that are left
-    /// out stay so and do not count.
+    /// Marks `row` as in progress, the rows before it as done and those after it as waiting. Rows
+    /// that are left out keep their state and are not counted.
     void setWriting(int row);
-    /// All rows that are not left out.
+    /// Sets the state of all rows that are not left out.
     void setAll(DeployState state);
 
 private:

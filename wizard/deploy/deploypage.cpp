@@ -1,7 +1,6 @@
 #include "deploy/deploypage.h"
 
 #include "connections/connectionstatus.h"
-#include "deploy/ansibletarget.h"
 #include "deploy/backupstarget.h"
 #include "deploy/bundlestarget.h"
 #include "deploy/deploypanel.h"
@@ -15,10 +14,8 @@
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 
-#include <QClipboard>
 #include <QDesktopServices>
 #include <QFileInfo>
-#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QHideEvent>
 #include <QStackedWidget>
@@ -55,8 +52,6 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
-    connect(m_panel, &DeployPanel::copyListRequested, this,
-            [this] { QGuiApplication::clipboard()->setText(m_target->listText()); });
     connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::goToRemedy);
     connect(m_panel, &DeployPanel::alternativeRequested, this, [this] { m_target->alternative(); });
     const auto follow = [this] {
@@ -66,7 +61,13 @@ DeployPage::DeployPage(PlanSession &session)
     };
     connect(&session, &PlanSession::planChanged, this, follow);
     connect(&session, &PlanSession::secretsChanged, this, follow);
-    // A write that is quicker shows only its result.
+    connect(&session, &PlanSession::planReplaced, this, [this] {
+        m_hasUserChosenWay = false;
+        m_passwords->hideAll();
+    });
+    connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
+            &DeployPage::followChanges);
+    // A deployment that ends within this time shows only its result.
     m_progressDelay.setInterval(400ms);
     m_progressDelay.setSingleShot(true);
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_done); });
@@ -84,8 +85,7 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Up to date")};
     if (m_phase == DeployPhase::Failed)
         return {.summary = tr("Failed"), .state = StepState::Error};
-    return statusWithFailedTests({.summary = tr("Not deployed"), .state = StepState::NotVisited},
-                                 ConnectionTests::of(session()).counts());
+    return {.state = StepState::NotVisited};
 }
 
 QString DeployPage::reasonNotReady() const
@@ -99,10 +99,11 @@ QString DeployPage::reasonNotReady() const
                   static_cast<int>(countIssues(session().issues()).errors));
     if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
         return reason;
-    const QStringList missing = PlannedChanges::of(session()).missingPasswords();
-    if (m_target->needsPasswords() && !missing.isEmpty())
-        return (missing.size() == 1 ? tr("Enter the %1 password") : tr("Enter the %1 passwords"))
-            .arg(locale().createSeparatedList(missing));
+    if (const PlannedChanges::State state = PlannedChanges::of(session()).state();
+        state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running)
+        return tr("Comparing the files...");
+    if (const QStringList missing = m_target->missingPasswords(); !missing.isEmpty())
+        return tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan(), missing.first(1)));
     return {};
 }
 
@@ -112,16 +113,12 @@ QString DeployPage::helpText() const
               "in order. It signs in with your SSH key or password. You can stop and resume at any "
               "time.") +
            u"\n\n"_s +
-           tr("On this computer, DAS Setup changes the installation folders directly and keeps a "
+           tr("Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a "
+              "row to choose its folder. DAS Setup keeps a "
               "backup. Either all nodes change or none. A node bundle is a zip with the changed "
               "files, a script that deploys them, and one that restores the previous files. The "
               "cluster folder contains the runbook and the SQL. Bundles contain passwords, so only "
               "you can read them.");
-}
-
-void DeployPage::focusConnectionTestButton()
-{
-    emit stepRequested(u"topology"_s); // where all of them can be tested
 }
 
 bool DeployPage::focusField(const QString &planKey)
@@ -156,46 +153,51 @@ bool DeployPage::validatePage()
 void DeployPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
-    if (!event->spontaneous() && m_phase != DeployPhase::Writing)
+    if (!event->spontaneous() && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0); // The page always opens on the Deploy tab.
+        m_passwords->hideAll();
+    }
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == DeployPhase::Ready && m_target != m_backups)
+    if (m_phase == DeployPhase::Ready && m_target != m_backups && !m_hasUserChosenWay)
         choose(presetTarget());
-    m_passwords->showMissing(m_target->needsPasswords());
     if (m_target == m_backups)
         m_backups->readAnew();
     refresh();
 }
 
-/// What the user chose the last time; else what brings the files to where the homes are.
+/// Returns the way to preselect. A plan with local folders, or one that was imported from folders,
+/// is deployed into them. Other plans use the way that the user chose last.
 DeployTarget *DeployPage::presetTarget() const
 {
+    const auto hasFolder = [](const NodePlan &node) {
+        return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
+    };
+    const bool hasFolders = std::ranges::any_of(plan().nodes, hasFolder);
+    if ((hasFolders && plan().source.isEmpty()) ||
+        !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
+        return m_homes;
     if (DeployTarget *last = m_ways->last(); last != nullptr)
         return last;
-    const bool isElsewhere = std::ranges::none_of(plan().nodes, [](const NodePlan &node) {
-        return !node.folderOnThisComputer().isEmpty() &&
-               QFileInfo(node.folderOnThisComputer()).isDir();
-    });
-    return isElsewhere && findAnsible() ? m_rollout : m_bundles;
+    if (hasFolders)
+        return m_homes;
+    return findAnsible() ? m_rollout : m_bundles;
 }
 
 void DeployPage::addTargets()
 {
-    auto *playbooks = new AnsibleTarget(*this, session());
-    auto *homes = new HomesTarget(*this, session());
+    m_homes = new HomesTarget(*this, session());
     m_bundles = new BundlesTarget(*this, session());
     m_rollout = new RolloutTarget(*this, session());
     m_backups = new BackupsTarget(*this, session());
-    m_ways = new DeployTargets({m_rollout, homes, m_bundles}, playbooks);
+    m_ways = new DeployTargets({m_rollout, m_homes, m_bundles});
     body()->addWidget(m_ways);
     for (DeployTarget *target :
-         std::initializer_list<DeployTarget *>{m_rollout, homes, m_bundles, playbooks, m_backups})
+         std::initializer_list<DeployTarget *>{m_rollout, m_homes, m_bundles, m_backups})
         addTarget(target);
     connect(m_ways, &DeployTargets::chosen, this, &DeployPage::chooseAnew);
-    connect(m_backups, &DeployTarget::finished, homes, &HomesTarget::outdate);
     connect(m_backups, &BackupsTarget::rolloutRestoreRequested, this,
             [this](const ClusterPlan &deployed) {
                 m_tabs->setCurrentIndex(0);
@@ -203,7 +205,7 @@ void DeployPage::addTargets()
                 m_rollout->putBack(deployed);
             });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
-    choose(m_bundles); // until there is a plan
+    choose(m_bundles); // load() replaces this once there is a plan.
 }
 
 void DeployPage::addTarget(DeployTarget *target)
@@ -240,28 +242,44 @@ void DeployPage::choose(DeployTarget *target)
     m_ways->setVisible(!isBackups);
     m_tables->setCurrentIndex(index);
     m_fields->setCurrentIndex(index);
+    for (int i = 0; i < m_fields->count(); ++i) // The stack is only as tall as its current widget.
+        m_fields->widget(i)->setSizePolicy(
+            QSizePolicy::Preferred, i == index ? QSizePolicy::Preferred : QSizePolicy::Ignored);
     m_fields->setVisible(target->fields() != nullptr);
 }
 
 void DeployPage::chooseAnew(DeployTarget *target)
 {
+    m_hasUserChosenWay = true;
     forget();
     choose(target);
-    m_passwords->showMissing(m_target->needsPasswords());
+    m_passwords->hideAll();
     refresh();
 }
 
-/// What was delivered stays so while the backups are looked at.
+/// Switches tabs. The result of the last deployment is kept while the Backups tab is shown.
 void DeployPage::showTab(int tab)
 {
     if (tab == 1)
         m_backups->readAnew();
     choose(tab == 1 ? m_backups : m_chosen);
     m_phase = tab == 0 && m_delivery ? DeployPhase::Written : DeployPhase::Ready;
-    m_passwords->showMissing(m_target->needsPasswords());
+    m_passwords->hideAll();
     refresh();
     if (m_phase == DeployPhase::Written)
         showDelivery();
+}
+
+/// Updates the page when the pending changes do, unless it shows a deployment or its result.
+void DeployPage::followChanges()
+{
+    if (!isVisible() && m_target != m_bundles &&
+        PlannedChanges::of(session()).preview().fileCount() > 0)
+        forget(); // The Review page has found something new to deploy.
+    if (isVisible() && m_phase == DeployPhase::Ready)
+        refresh();
+    else
+        emit statusChanged();
 }
 
 void DeployPage::refresh()
@@ -272,7 +290,9 @@ void DeployPage::refresh()
     findChild<JarButton *>()->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
     if (m_phase == DeployPhase::Ready) {
+        PlannedChanges::of(session()).request();
         m_target->refresh();
+        m_passwords->showMissing(m_target->missingPasswords());
         showReady();
     }
     const bool isDone = isDelivered();
@@ -291,7 +311,7 @@ void DeployPage::showReady()
                           session().issues().first().message, tr("&Show")});
 }
 
-/// What was written is not what the plan, the passwords or the choice say now.
+/// Discards the result of the last deployment, which no longer matches the plan or the fields.
 void DeployPage::forget()
 {
     if (m_phase == DeployPhase::Writing)
@@ -325,7 +345,8 @@ void DeployPage::showProgress(int done)
     if (m_progressDelay.isActive())
         return;
     m_panel->showProgress(done, m_target->count(), m_target->showProgress(done),
-                          m_target->stopText());
+                          m_target->progressDetail());
+    m_panel->setStopToolTip(m_target->stopText());
     emit statusChanged();
 }
 
@@ -337,8 +358,13 @@ void DeployPage::finish(DeployPhase end, const DeployMessage &message)
     if (end == DeployPhase::Written)
         m_delivery = {tr("%1, today %2")
                           .arg(m_target->countText(m_target->count()),
-                               locale().toString(QTime::currentTime(), QLocale::ShortFormat)),
+                               locale().toString(QTime::currentTime(), u"HH:mm"_s)),
                       message};
+    // Files may have changed. A deployment over SSH that has stopped resumes with the same review.
+    if (end == DeployPhase::Written || m_target != m_rollout) {
+        PlannedChanges::of(session()).outdate();
+        PlannedChanges::of(session()).request();
+    }
     refresh();
     if (end == DeployPhase::Written)
         return showDelivery();
@@ -347,8 +373,7 @@ void DeployPage::finish(DeployPhase end, const DeployMessage &message)
 
 void DeployPage::showDelivery()
 {
-    m_panel->showMessage(m_delivery->message, !m_target->folder().isEmpty(),
-                         !m_target->paths().isEmpty());
+    m_panel->showMessage(m_delivery->message, !m_target->folder().isEmpty());
 }
 
 void DeployPage::goToRemedy()

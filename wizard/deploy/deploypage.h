@@ -19,7 +19,7 @@ class DeployPanel;
 class DeployPasswords;
 class DeployTargets;
 
-/// Delivers the cluster in one of the ways that there are for it: each is a DeployTarget.
+/// The page on which the user deploys the cluster. Each way to do so is a DeployTarget.
 class DeployPage : public PlanPage {
     Q_OBJECT
 
@@ -31,14 +31,13 @@ public:
     StepStatus status() const override;
     QString reasonNotReady() const override;
     QString helpText() const override;
-    void focusConnectionTestButton() override;
     bool focusField(const QString &planKey) override;
     bool blocksNavigation() const override;
-    /// Next does the deed first; once it is done it goes on. On the Backups tab it only leads to
-    /// the Deploy tab.
+    /// Starts the deployment, and returns true only once it is complete. On the Backups tab, it
+    /// switches to the Deploy tab instead.
     bool validatePage() override;
 
-    /// In place of the desktop's file manager.
+    /// Replaces the desktop's file manager, for tests.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
 
 protected:
@@ -51,6 +50,7 @@ private:
     DeployTarget *presetTarget() const;
     void choose(DeployTarget *target);
     void chooseAnew(DeployTarget *target);
+    void followChanges();
     void refresh();
     void showReady();
     void forget();
@@ -61,19 +61,19 @@ private:
     void showDelivery();
     void showTab(int tab);
     void goToRemedy();
-    /// Nothing is left to be done here.
+    /// Returns true if nothing is left to deploy.
     bool isDelivered() const;
     bool hasErrors() const;
 
-    /// What was written, for as long as the plan is the same.
+    /// The result of a successful deployment. It is kept until the plan changes.
     struct Delivery {
         QString summary;
         DeployMessage message;
     };
 
     DeployTargets *m_ways = nullptr;
-    DeployTarget *m_target = nullptr; ///< what is shown
-    DeployTarget *m_chosen = nullptr; ///< of the ways
+    DeployTarget *m_target = nullptr; ///< The target that the page shows.
+    DeployTarget *m_chosen = nullptr; ///< The target of the Deploy tab.
     QStackedWidget *m_fields;
     QStackedWidget *m_tables;
     DeployPasswords *m_passwords;
@@ -84,6 +84,8 @@ private:
     int m_done = 0;
     std::optional<Delivery> m_delivery;
     QTabBar *m_tabs;
+    bool m_hasUserChosenWay = false; ///< True once the user has chosen a way for this plan.
+    DeployTarget *m_homes = nullptr;
     DeployTarget *m_bundles = nullptr;
     RolloutTarget *m_rollout = nullptr;
     BackupsTarget *m_backups = nullptr;

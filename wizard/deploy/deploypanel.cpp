@@ -19,7 +19,7 @@ QLabel *newHeadline(const QString &objectName)
 {
     QLabel *label = newHeading({}, 1.2);
     label->setObjectName(objectName);
-    label->setWordWrap(true); // it may be what a server says
+    label->setWordWrap(true); // The headline may be a long message from a server.
     return label;
 }
 
@@ -30,7 +30,7 @@ DeployPanel::DeployPanel(QWidget *parent)
       m_stack(new QStackedWidget)
 {
     auto *layout = new QVBoxLayout(this);
-    const Grid grid(this); // more air than other panels have
+    const Grid grid(this);
     layout->setContentsMargins(grid.lines(1.0 / 3), grid.lines(1.0 / 4), grid.lines(1.0 / 3),
                                grid.lines(1.0 / 4));
     m_stack->addWidget(messagePart());
@@ -41,10 +41,9 @@ DeployPanel::DeployPanel(QWidget *parent)
     showMessage({});
 }
 
-void DeployPanel::showMessage(const DeployMessage &message, bool hasFolder, bool hasList)
+void DeployPanel::showMessage(const DeployMessage &message, bool hasFolder)
 {
     m_open->setVisible(hasFolder);
-    m_copy->setVisible(hasList);
     m_remedy->setText(message.remedy);
     m_remedy->setVisible(!message.remedy.isEmpty());
     m_alternative->setText(message.alternative);
@@ -68,6 +67,12 @@ void DeployPanel::showProgress(int done, int total, const QString &headline, con
     m_stack->setCurrentIndex(1);
 }
 
+void DeployPanel::setStopToolTip(const QString &text)
+{
+    m_stop->setToolTip(text);
+    m_stop->setAccessibleDescription(text);
+}
+
 QWidget *DeployPanel::messagePart()
 {
     const Grid grid(this);
@@ -87,13 +92,11 @@ QWidget *DeployPanel::messagePart()
     texts->addStretch();
     row->addLayout(texts, 1);
     m_open = newButton(tr("&Open folder"), u"openFolderButton"_s, u"folder"_s);
-    m_copy = newButton(tr("Copy &list"), u"copyListButton"_s, u"copy"_s);
     m_remedy = newButton({}, u"writeRemedyButton"_s);
     m_alternative = newButton({}, u"writeAlternativeButton"_s);
-    for (QPushButton *each : {m_open, m_copy, m_alternative, m_remedy})
+    for (QPushButton *each : {m_open, m_alternative, m_remedy})
         row->addWidget(each, 0, Qt::AlignTop);
     connect(m_open, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
-    connect(m_copy, &QPushButton::clicked, this, &DeployPanel::copyListRequested);
     connect(m_remedy, &QPushButton::clicked, this, &DeployPanel::remedyRequested);
     connect(m_alternative, &QPushButton::clicked, this, &DeployPanel::alternativeRequested);
     return part;
@@ -107,9 +110,9 @@ QWidget *DeployPanel::progressPart()
     auto *top = new QHBoxLayout;
     m_progressHeadline = newHeadline(u"writeProgressHeadline"_s);
     top->addWidget(m_progressHeadline, 1);
-    QPushButton *stop = newButton(tr("&Stop"), u"stopWritingButton"_s);
-    connect(stop, &QPushButton::clicked, this, &DeployPanel::stopRequested);
-    top->addWidget(stop);
+    m_stop = newButton(tr("&Stop"), u"stopWritingButton"_s);
+    connect(m_stop, &QPushButton::clicked, this, &DeployPanel::stopRequested);
+    top->addWidget(m_stop);
     layout->addLayout(top);
     m_bar = new QProgressBar;
     m_bar->setObjectName(u"writeProgressBar"_s);

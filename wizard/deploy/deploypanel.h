@@ -14,23 +14,22 @@ namespace das {
 class StateIcon;
 struct DeployMessage;
 
-/// Where the writing stands: what will be, how far it is, what came of it. It is equally high
-/// throughout, so that the table below never moves.
+/// Shows what a deployment will do, its progress, or its result. The panel keeps its height, so
+/// that the table below it does not move.
 class DeployPanel : public Panel {
     Q_OBJECT
 
 public:
     explicit DeployPanel(QWidget *parent = nullptr);
 
-    /// A finished write has buttons to open its folder, and to copy the list of its paths.
-    void showMessage(const DeployMessage &message, bool hasFolder = false, bool hasList = false);
-    /// `detail`: what Stop means.
+    /// Shows `message`, with an "Open folder" button if `hasFolder` is true.
+    void showMessage(const DeployMessage &message, bool hasFolder = false);
     void showProgress(int done, int total, const QString &headline, const QString &detail);
+    void setStopToolTip(const QString &text);
 
 signals:
     void stopRequested();
     void openFolderRequested();
-    void copyListRequested();
     void remedyRequested();
     void alternativeRequested();
 
@@ -43,7 +42,7 @@ private:
     QLabel *m_headline = nullptr;
     QLabel *m_detail = nullptr;
     QPushButton *m_open = nullptr;
-    QPushButton *m_copy = nullptr;
+    QPushButton *m_stop = nullptr;
     QPushButton *m_remedy = nullptr;
     QPushButton *m_alternative = nullptr;
     QLabel *m_progressHeadline = nullptr;

@@ -1,6 +1,5 @@
 #include "deploy/deploypasswords.h"
 
-#include "change/computechanges.h"
 #include "deploy/deploypage.h"
 #include "look/grid.h"
 #include "session/plansession.h"
@@ -15,7 +14,7 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
 {
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     QGridLayout *grid = DeployTarget::newFieldGrid(this);
-    grid->setColumnStretch(2, 1); // takes what the fields leave
+    grid->setColumnStretch(2, 1);
     const auto add = [&](const QString &label, const QString &name, const QString &objectName) {
         auto *field = new PasswordField(session, name, objectName);
         field->setMaximumWidth(Grid(this).chars(36));
@@ -23,19 +22,26 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
     };
     add({}, kDatabasePasswordName, u"writeDatabasePasswordEdit"_s);
     add(DeployPage::tr("S&ubversion password"), kSvnPasswordName, u"writeSvnPasswordEdit"_s);
+    hideAll();
 }
 
-void DeployPasswords::showMissing(bool areNeeded)
+void DeployPasswords::showMissing(const QStringList &names)
 {
     m_labels[kDatabasePasswordName]->setText(
         DeployPage::tr("&%1 password").arg(m_session.plan().connection().type->title));
-    const QStringList missing = missingSecrets(m_session.plan(), m_session.secrets());
-    for (const auto &[name, label] : m_labels.asKeyValueRange()) {
-        const bool isUsed = isVisible() && label->buddy()->isVisibleTo(this) &&
-                            missingSecrets(m_session.plan(), {}).contains(name);
-        const bool isShown = areNeeded && (missing.contains(name) || isUsed);
-        label->setVisible(isShown);
-        label->buddy()->setVisible(isShown);
+    for (const QString &name : names) {
+        if (QLabel *label = m_labels.value(name)) {
+            label->show();
+            label->buddy()->show();
+        }
+    }
+}
+
+void DeployPasswords::hideAll()
+{
+    for (QLabel *label : std::as_const(m_labels)) {
+        label->hide();
+        label->buddy()->hide();
     }
 }
 

@@ -9,20 +9,21 @@ namespace das {
 
 class PlanSession;
 
-/// The passwords that what is written needs, to be given on the Write page: those that are missing.
+/// Shows a field for each password that the deployment needs and the user has not entered.
 class DeployPasswords : public QWidget {
     Q_OBJECT
 
 public:
     explicit DeployPasswords(PlanSession &session);
 
-    /// Shows the missing ones, or none. A field that was needed stays while the page is on screen:
-    /// the user may be typing in it.
-    void showMissing(bool areNeeded);
+    /// Shows the fields of the passwords in `names`. Fields that are visible stay, because the user
+    /// may be typing in them.
+    void showMissing(const QStringList &names);
+    void hideAll();
 
 private:
     PlanSession &m_session;
-    QMap<QString, QLabel *> m_labels; ///< by the name of the password; the field is the buddy
+    QMap<QString, QLabel *> m_labels; ///< The labels of the fields by password name.
 };
 
 } // namespace das

@@ -1,6 +1,7 @@
 #include "deploy/deploytarget.h"
 
 #include "look/grid.h"
+#include "review/plannedchanges.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -45,6 +46,18 @@ CancelCheck DeployTarget::newStopCheck()
 {
     m_isStopAsked = std::make_shared<std::atomic_bool>(false);
     return [isAsked = m_isStopAsked] { return isAsked->load(); };
+}
+
+PlannedChanges &DeployTarget::changes() const
+{
+    return PlannedChanges::of(m_session);
+}
+
+QStringList DeployTarget::missingPasswords() const
+{
+    return changes().state() == PlannedChanges::State::NotPossible
+               ? missingSecrets(plan(), m_session.secrets())
+               : changes().preview().bundlePasswords.missing;
 }
 
 QString DeployTarget::countText(int n) const

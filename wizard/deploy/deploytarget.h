@@ -16,32 +16,33 @@ class QLabel;
 
 namespace das {
 
+class PlannedChanges;
 class PlanTable;
 
-/// What the panel of the Write page says.
+/// A message in the panel of the Deploy page.
 struct DeployMessage {
-    QString icon; ///< "error"; empty: none
+    QString icon; ///< The name of an icon, such as "error". It may be empty.
     QString headline;
     QString detail = {};
-    QString remedy = {};      ///< text of a button that calls DeployTarget::remedy(); empty: none
-    QString alternative = {}; ///< the same for DeployTarget::alternative()
+    QString remedy = {}; ///< The text of an optional button that calls DeployTarget::remedy().
+    QString alternative =
+        {}; ///< The text of an optional button that calls DeployTarget::alternative().
 };
 
-/// One of the choices of the page.
+/// Describes the card with which the user chooses a way to deploy.
 struct DeployChoice {
-    QString id; ///< "bundles": part of object names, and how the choice is remembered
+    QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
     QString title;
     QString explanation = {};
 };
 
-/// Where the deed stands. The last three are its ends.
+/// The phase of a deployment. It ends as Written, Stopped or Failed.
 enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
-/// A way to deliver the cluster, one of those that the Write page offers: its fields, its table,
-/// and the deed. The page owns what all have in common: the choice, the passwords, the panel that
-/// tells how it goes, and Next.
+/// A way to deploy the cluster, with its own fields and table. The Deploy page provides what all
+/// ways share: the cards, the password fields, the message panel and the Next button.
 ///
-/// To add one: derive, and add it in DeployPage's constructor.
+/// To add a way, derive from this class and add it in DeployPage::addTargets().
 class DeployTarget : public QObject {
     Q_OBJECT
 
@@ -51,78 +52,83 @@ public:
 
     const DeployChoice &choice() const { return m_choice; }
 
-    /// What is set above the panel; nullptr: nothing. The page takes both widgets.
+    /// Returns the fields above the panel, or nullptr if there are none. The page owns the widget.
     virtual QWidget *fields() { return nullptr; }
+    /// Returns the table below the panel. The page owns the widget.
     virtual PlanTable *table() = 0;
 
-    /// The page shows this target: read what the plan means for it anew.
+    /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
-    /// Why the deed is not possible yet, beside errors in the plan and passwords.
+    /// Returns why the deployment cannot start, apart from errors in the plan and missing
+    /// passwords.
     virtual QString reasonNotReady() const = 0;
-    /// What the panel says before the deed.
+    /// Returns the message that the panel shows before the deployment.
     virtual DeployMessage ready() const = 0;
     virtual void remedy() {}
     virtual void alternative() {}
-    /// Whether what is written holds the passwords of the plan.
-    virtual bool needsPasswords() const { return true; }
-    /// Whether errors in the plan keep it from being done.
+    /// Returns the names of the passwords that the user must enter first.
+    virtual QStringList missingPasswords() const;
+    /// Returns whether errors in the plan prevent the action.
     virtual bool needsPlan() const { return true; }
 
-    /// Everything is as the plan wants it already: the page can be left.
+    /// Returns true if the nodes already match the plan, so that Next only leaves the page.
     virtual bool isDone() const { return false; }
-    virtual QString action() const = 0; ///< "Create 7 bundles": the text of Next
-    /// Asks what must be confirmed before the deed, if anything; `answer` gets whether to do it.
+    /// Returns the text of the Next button, such as "Create 7 bundles".
+    virtual QString action() const = 0;
+    /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.
     virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
     virtual void start() = 0;
-    /// Before the next node.
+    /// Stops the deployment before the next node.
     virtual void stop() { *m_isStopAsked = true; }
-    /// Number `done` (from 0) is begun: shows it in the table and says so.
+    /// Shows in the table that `done` items are complete, and returns a headline for the panel.
     virtual QString showProgress(int done) = 0;
-    /// What Stop means.
+    /// Returns the explanation of the Stop button.
     virtual QString stopText() const;
-    virtual int count() const = 0;          ///< how much there is to write
-    virtual QString countText(int n) const; ///< "7 bundles"
-
-    /// Of what was written: the folder that holds all of it, if there is one, and all paths.
+    /// Returns the text below the progress bar, such as an estimate of the remaining time.
+    virtual QString progressDetail() const { return {}; }
+    /// Returns the number of items to write.
+    virtual int count() const = 0;
+    /// Returns a text for `n` items, such as "7 bundles".
+    virtual QString countText(int n) const;
+    /// Returns the folder that contains everything that was written, if there is one.
     virtual QString folder() const { return {}; }
-    virtual QStringList paths() const { return {}; }
-    /// What "Copy list" copies.
-    virtual QString listText() const { return paths().join(u'\n'); }
 
-    /// The grid of labels, fields and buttons of the page.
+    /// Creates a layout for labels, fields and buttons in `parent`.
     static QGridLayout *newFieldGrid(QWidget *parent);
-    /// Puts a field into such a grid, behind the label that is returned.
+    /// Adds `field` to a layout from newFieldGrid(), and returns the field's label.
     static QLabel *addField(QGridLayout *grid, int row, const QString &label, QWidget *field);
-    /// Makes the labels of these widgets equally wide, as far as they have such a grid.
+    /// Gives the label columns of `widgets` the same width.
     static void alignLabels(const QList<QWidget *> &widgets);
 
 signals:
-    /// ready() or reasonNotReady() say something else.
+    /// Emitted when the result of ready() or reasonNotReady() changes.
     void changed();
-    /// What was written is not what would be written now.
+    /// Emitted when the result of the last deployment no longer matches the fields.
     void outdated();
-    /// start() is wanted without Next, for something else than deed().
+    /// Asks the page to call start() although the user has not clicked Next.
     void startRequested();
-    /// What was written is to be taken back.
+    /// Asks the page to show the Backups tab.
     void backupsRequested();
     void progressed(int done);
     void finished(das::DeployPhase end, const das::DeployMessage &message);
 
 protected:
-    /// Returns the paths that it wrote. It runs on a worker thread: everything by value.
+    /// A function that writes files and returns their paths. It runs in a worker thread, so it must
+    /// capture everything by value.
     using Work = std::function<Result<QStringList>(const Progress &progress)>;
 
-    /// Writes on a worker thread, and calls finishWork() with what came of it.
+    /// Runs `work` in a worker thread, and then calls finishWork() with its result.
     void startWork(const Work &work);
     virtual void finishWork(const Result<QStringList> & /*paths*/) {}
     bool isWorking() const { return m_work.isRunning(); }
-    /// For the thread of a run that begins now: whether stop() was called since.
+    /// Returns a thread-safe function that tells whether stop() has been called from now on.
     CancelCheck newStopCheck();
     bool isStopAsked() const { return *m_isStopAsked; }
 
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
     PlanPage &page() const { return m_page; }
+    PlannedChanges &changes() const;
 
 private:
     PlanPage &m_page;

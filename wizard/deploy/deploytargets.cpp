@@ -1,11 +1,9 @@
 #include "deploy/deploytargets.h"
 
-#include "deploy/deploypage.h"
+#include "deploy/deploytarget.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
-#include "widgets/fieldhelp.h"
 
-#include <QCheckBox>
 #include <QSettings>
 #include <QVBoxLayout>
 
@@ -19,9 +17,7 @@ const QString kTargetKey = u"write/target"_s;
 
 } // namespace
 
-DeployTargets::DeployTargets(const QList<DeployTarget *> &ways, DeployTarget *playbooks)
-    : m_ways(ways),
-      m_asPlaybooks(new QCheckBox(DeployPage::tr("Create &Ansible playbooks instead")))
+DeployTargets::DeployTargets(const QList<DeployTarget *> &ways) : m_ways(ways)
 {
     for (DeployTarget *way : ways) {
         const DeployChoice &choice = way->choice();
@@ -29,14 +25,7 @@ DeployTargets::DeployTargets(const QList<DeployTarget *> &ways, DeployTarget *pl
             new ChoiceCard(choice.title, choice.explanation, choice.id + u"TargetRadio"_s));
         connect(m_cards.last(), &ChoiceCard::chosen, this, [this, way] { choose(way); });
     }
-    m_ways.append(playbooks);
-    m_asPlaybooks->setObjectName(u"ansibleTargetCheck"_s);
-    setHelp(*m_asPlaybooks, playbooks->choice().explanation);
-    connect(m_asPlaybooks, &QCheckBox::clicked, this,
-            [this](bool on) { choose(m_ways[on ? m_cards.size() : m_cards.size() - 1]); });
-    auto *layout = newLayout<QVBoxLayout>(this);
-    layout->addLayout(ChoiceCard::createRow(m_cards));
-    layout->addWidget(m_asPlaybooks, 0, Qt::AlignLeft); // elsewhere in the row is no click
+    newLayout<QVBoxLayout>(this)->addLayout(ChoiceCard::createRow(m_cards));
 }
 
 DeployTarget *DeployTargets::last() const
@@ -49,11 +38,7 @@ DeployTarget *DeployTargets::last() const
 
 void DeployTargets::setChosen(DeployTarget *way)
 {
-    const qsizetype index = m_ways.indexOf(way);
-    const qsizetype lastCard = m_cards.size() - 1; // it has two forms
-    m_cards[std::min(index, lastCard)]->setChosen(true);
-    m_asPlaybooks->setChecked(index > lastCard);
-    m_asPlaybooks->setVisible(index >= lastCard);
+    m_cards[m_ways.indexOf(way)]->setChosen(true);
 }
 
 void DeployTargets::choose(DeployTarget *way)

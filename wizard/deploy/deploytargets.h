@@ -2,34 +2,31 @@
 
 #include <QWidget>
 
-class QCheckBox;
-
 namespace das {
 
 class ChoiceCard;
 class DeployTarget;
 
-/// The ways to deliver the cluster, side by side; one of them is chosen.
+/// Shows the ways to deploy as a row of cards, of which the user chooses one.
 class DeployTargets : public QWidget {
     Q_OBJECT
 
 public:
-    /// `playbooks` is the other form of the last way.
-    DeployTargets(const QList<DeployTarget *> &ways, DeployTarget *playbooks);
+    explicit DeployTargets(const QList<DeployTarget *> &ways);
 
-    /// What the user chose the last time; nullptr: nothing yet.
+    /// Returns the way that the user chose last, for any plan, or nullptr if there is none.
     DeployTarget *last() const;
+    /// Marks the card of `way` without emitting chosen().
     void setChosen(DeployTarget *way);
-    /// As the user does.
+    /// Chooses `way` as if the user had clicked its card.
     void choose(DeployTarget *way);
 
 signals:
     void chosen(das::DeployTarget *way);
 
 private:
-    QList<DeployTarget *> m_ways; ///< the other form comes last
+    QList<DeployTarget *> m_ways;
     QList<ChoiceCard *> m_cards;
-    QCheckBox *m_asPlaybooks;
 };
 
 } // namespace das

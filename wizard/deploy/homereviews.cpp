@@ -4,56 +4,102 @@
 #include "deploy/homestarget.h"
 #include "pack/packsurvey.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QtConcurrentRun>
+
+#include <algorithm>
 
 namespace das {
 
 namespace {
 
-Result<> fillIn(HomeReview &review, const ClusterWork &input, const NodePlan &node)
+Result<> inspectFolder(HomeReview &review, const ProductProfile &profile)
 {
-    const Result<QStringList> interrupted = interruptedHomes({node.folderOnThisComputer()});
+    const Result<QStringList> interrupted = interruptedHomes({review.changes.home});
     if (!interrupted)
         return tl::unexpected(interrupted.error());
     review.isInterrupted = !interrupted->isEmpty();
-    const Result<std::unique_ptr<PackSource>> pack =
-        openPackOf(*input.profile, node.folderOnThisComputer());
-    if (!pack)
-        return tl::unexpected(pack.error());
-    review.server = serverProcessId(**pack, *input.profile);
-    const Result<NodeChanges> changes = WorkChanges(input).of({node, node.folderOnThisComputer()});
-    if (!changes)
-        return tl::unexpected(changes.error());
-    review.changes = {node.id, node.folderOnThisComputer(), changes->files};
+    return openPackOf(profile, review.changes.home).map([&](const auto &folder) {
+        review.server = serverProcessId(*folder, profile);
+    });
+}
+
+Result<> checkCanUnpack(const NodePlan &node, const ClusterWork &work)
+{
+    if (!node.snapshot.isEmpty())
+        return fail(
+            HomesTarget::tr("Choose a folder that contains the configuration of this node"));
+    if (!QFileInfo(work.source).isFile())
+        return fail(HomesTarget::tr(
+            "Choose the zip of the product pack, which is unpacked into this folder"));
     return {};
 }
 
-HomeReview reviewOf(const ClusterWork &input, const NodePlan &node)
+Result<> takeChanges(HomeReview &review, const ClusterPreview &preview)
 {
-    HomeReview review{{node.id, node.folderOnThisComputer(), {}}, {}, {}, {}, {}};
-    review.isHere =
-        !node.folderOnThisComputer().isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
-    if (!review.isHere)
+    const auto found =
+        std::ranges::find(preview.nodes, review.changes.nodeId, &NodePreview::nodeId);
+    if (found == preview.nodes.end() || (found->baseline == Baseline::Folder) != review.exists)
+        return fail(HomesTarget::tr("The folder has changed since the review"));
+    const NodePreview &node = *found;
+    QList<FileChange> files;
+    for (const FilePreview &file : node.files)
+        files.append(file.change);
+    review.changes = {node.nodeId, review.changes.home, files};
+    return node.refusalReason.isEmpty() ? Result<>() : fail(node.refusalReason);
+}
+
+HomeReview reviewOf(const NodeStart &source, const Result<ClusterPreview> &preview,
+                    const ClusterWork &work)
+{
+    const QString &folder = source.node.folderOnThisComputer();
+    HomeReview review{.changes = {source.node.id, folder, {}},
+                      .exists = !folder.isEmpty() && source.path == folder,
+                      .needsUnpacking = needsUnpacking(source.node)};
+    if (!review.isChosen())
         return review;
-    if (const Result<> filled = fillIn(review, input, node); !filled)
-        review.problem = filled.error();
+    const Result<> checked =
+        (review.exists ? inspectFolder(review, *work.profile) : checkCanUnpack(source.node, work))
+            .and_then([&] {
+                return preview.and_then(
+                    [&](const ClusterPreview &all) { return takeChanges(review, all); });
+            });
+    if (!checked)
+        review.problem = checked.error();
     return review;
 }
 
 } // namespace
 
-QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &input)
+QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &work,
+                                            const Result<ClusterPreview> &preview)
 {
-    return QtConcurrent::run([input](QPromise<QList<HomeReview>> &promise) {
+    return QtConcurrent::run([work, preview](QPromise<QList<HomeReview>> &promise) {
         QList<HomeReview> reviews;
-        for (const NodePlan &node : input.plan.nodes) {
+        for (const NodeStart &source : startsAsTheyAre(work)) {
             if (promise.isCanceled())
                 break;
-            reviews.append(reviewOf(input, node));
+            reviews.append(reviewOf(source, preview, work));
         }
         promise.addResult(reviews);
     });
+}
+
+void setFoldersBelow(ClusterPlan &plan, const QString &parent)
+{
+    const auto homeName = [](const NodePlan &node) { return QDir(node.home).dirName(); };
+    const QDir folder(parent);
+    for (NodePlan &node : plan.nodes) {
+        QStringList candidates{node.id, node.id + u'/' + homeName(node)};
+        if (std::ranges::count(plan.nodes, homeName(node), homeName) == 1)
+            candidates.append(homeName(node));
+        const auto found = std::ranges::find_if(candidates, [&folder](const QString &name) {
+            return folder.exists(name + u"/bin/version.txt"_s);
+        });
+        node.localFolder =
+            QDir::cleanPath(folder.filePath(found == candidates.end() ? node.id : *found));
+    }
 }
 
 void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *profile,

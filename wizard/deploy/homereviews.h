@@ -11,19 +11,28 @@
 
 namespace das {
 
-/// What writing into one home would do, and what stands in the way.
+/// The state of a node's folder on this computer, and the changes to write there.
 struct HomeReview {
     HomeChanges changes;
-    bool isHere = false;          ///< the home is a folder of this machine
-    bool isInterrupted = false;   ///< an earlier run was interrupted here
-    std::optional<Error> problem; ///< it is here and cannot be written
-    qint64 server = 0;            ///< the process of a server that runs there; 0: none
+    bool exists = false;         ///< True if the folder exists and was compared with the plan.
+    bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
+    bool isInterrupted = false;  ///< True if an earlier deployment was interrupted there.
+    std::optional<Error> problem = {}; ///< The reason why the folder cannot be changed.
+    qint64 server = 0; ///< The process ID of a server that runs in the folder, or 0.
 
-    bool isWritable() const { return isHere && !isInterrupted && !problem; }
+    bool isChosen() const { return exists || needsUnpacking; }
+    bool isWritable() const { return isChosen() && !isInterrupted && !problem; }
 };
 
-/// Looks through the homes of all nodes, in their order. The future can be cancelled.
-QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &input);
+/// Inspects the folders of all nodes in a worker thread, and takes their changes from `preview`. If
+/// the preview is an error, no folder is writable. The future can be cancelled.
+QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &work,
+                                            const Result<ClusterPreview> &preview);
+
+/// Sets the local folder of each node to its folder in `parent`. This is an installation folder
+/// that is named like the node or like the node's `home`, or else a new folder with the node's
+/// name.
+void setFoldersBelow(ClusterPlan &plan, const QString &parent);
 
 /// The installation folder of a node on this computer.
 struct NodeFolder {

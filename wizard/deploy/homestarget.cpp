@@ -1,14 +1,18 @@
 #include "deploy/homestarget.h"
 
-#include "change/computechanges.h"
 #include "deploy/deploymodel.h"
 #include "deploy/homerestore.h"
 #include "pack/packsurvey.h"
+#include "pack/unpack.h"
 #include "plan/planjson.h"
 #include "review/plannedchanges.h"
+#include "widgets/controls.h"
 #include "widgets/plantable.h"
+#include "widgets/secondarylabel.h"
 
 #include <QDir>
+#include <QHBoxLayout>
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -16,37 +20,32 @@ namespace das {
 
 namespace {
 
-bool isSame(const HomeReview &review)
+constexpr int kChooseFolderColumn = 4;
+
+bool isUpToDate(const HomeReview &review)
 {
     return review.isWritable() && review.changes.files.isEmpty();
 }
 
-bool isAway(const HomeReview &review)
-{
-    return !review.isHere;
-}
-
 bool isBlocked(const HomeReview &review)
 {
-    return review.isHere && !review.isWritable();
+    return review.isChosen() && !review.isWritable();
 }
 
-/// A home before the deed.
-DeployRow homeRowOf(const HomeReview &review)
+DeployRow plannedRowOf(const HomeReview &review)
 {
     const HomeChanges &changes = review.changes;
+    if (!review.isChosen())
+        return {changes.nodeId, HomesTarget::tr("no folder chosen"), {}, 0, DeployState::LeftOut};
     const auto row = [&changes](DeployState state, const QString &text) {
-        return DeployRow{changes.nodeId, text, QDir::toNativeSeparators(changes.home),
-                         changes.files.size(), state};
+        return DeployRow{changes.nodeId, text, changes.home, changes.files.size(), state};
     };
-    if (!review.isHere)
-        return row(DeployState::LeftOut, changes.home.isEmpty()
-                                             ? HomesTarget::tr("no installation folder in the plan")
-                                             : HomesTarget::tr("not on this computer"));
     if (review.isInterrupted)
         return row(DeployState::Failed, HomesTarget::tr("earlier deployment interrupted"));
     if (review.problem)
         return row(DeployState::Failed, review.problem->text());
+    if (review.needsUnpacking)
+        return row(DeployState::Planned, HomesTarget::tr("will be unpacked"));
     if (changes.files.isEmpty())
         return row(DeployState::LeftOut, HomesTarget::tr("up to date"));
     if (review.server != 0)
@@ -55,33 +54,67 @@ DeployRow homeRowOf(const HomeReview &review)
     return row(DeployState::Planned, HomesTarget::tr("will be changed"));
 }
 
+QList<RowColumn<DeployRow>> folderColumns()
+{
+    const auto fileCount = [](const DeployRow &row) {
+        return row.files > 0 ? QString::number(row.files) : QString();
+    };
+    return {{.title = HomesTarget::tr("Files"), .text = fileCount},
+            {.title = HomesTarget::tr("Folder on this computer"),
+             .text = &DeployRow::last,
+             .toolTip = &DeployRow::last},
+            {.title = {}}};
+}
+
+/// Unpacks the product pack where it is missing, and then writes all folders or none. Returns the
+/// paths of the written files.
+Result<QStringList> writeFolders(const QList<HomeReview> &folders, const ClusterWork &work,
+                                 const Progress &progress)
+{
+    QList<HomeChanges> changes;
+    for (const HomeReview &folder : folders) {
+        const auto isStopped = [&] { return !progress(int(changes.size())); };
+        if (const Result<> unpacked = folder.needsUnpacking
+                                          ? unpackPack(work.source, folder.changes.home, isStopped)
+                                          : Result<>();
+            !unpacked)
+            return tl::unexpected(unpacked.error());
+        changes.append(folder.changes);
+    }
+    return applyToHomes(changes, planToJson(work.plan), progress)
+        .map([](const QList<AppliedHome> &homes) {
+            QStringList paths;
+            for (const AppliedHome &home : homes) {
+                for (const QString &file : home.files)
+                    paths.append(home.home + u'/' + file);
+            }
+            return paths;
+        });
+}
+
 } // namespace
 
 HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
-                   {u"homes"_s, tr("On this compu&ter"),
-                    tr("Changes the installation folders on this computer and keeps a backup.")}),
+                   {u"homes"_s, tr("In&to DAS_HOME folders"),
+                    tr("Changes installation folders on this computer and keeps a backup.")}),
       m_restore(new HomeRestore(this)),
-      m_model(new DeployModel(tr("Node"),
-                              {.title = tr("Installation folder"),
-                               .text = &DeployRow::last,
-                               .toolTip = &DeployRow::last},
-                              this)),
-      m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40},
-                               DeployModel::StateColumn))
+      m_model(new DeployModel(tr("Node"), folderColumns(), this)),
+      m_fields(new QWidget),
+      m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
 {
+    addFields();
+    connect(m_table, &PlanTable::activated, this,
+            [this](const QModelIndex &index) { chooseFolder(index.row()); });
     connect(m_restore, &HomeRestore::finished, this, [this] {
-        outdate();
+        changes().outdate();
         emit outdated();
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_watcher.isCanceled())
-            adopt(m_watcher.result());
+        if (m_reading == Reading::Running && !m_watcher.isCanceled())
+            showReviews(m_watcher.result());
     });
-    connect(&session, &PlanSession::planChanged, this, &HomesTarget::outdate);
-    connect(&session, &PlanSession::secretsChanged, this, &HomesTarget::outdate);
-    // Something was put into a home, or taken out of one.
-    connect(&session, &PlanSession::issuesChanged, this, &HomesTarget::outdate);
+    connect(&changes(), &PlannedChanges::changed, this, &HomesTarget::outdate);
 }
 
 HomesTarget::~HomesTarget()
@@ -91,38 +124,40 @@ HomesTarget::~HomesTarget()
 
 void HomesTarget::refresh()
 {
-    m_written.clear();
-    if (m_reading != Reading::Outdated)
+    using enum PlannedChanges::State;
+    m_isResultShown = false;
+    const PlannedChanges::State state = changes().state();
+    if (m_reading != Reading::Outdated || (state != Ready && state != NotPossible))
         return;
-    ClusterWork input = workOf(session());
-    if (input.profile == nullptr)
-        return adopt({});
-    // The table shows what will be written as soon as the passwords are there.
-    for (const QString &name : missingSecrets(input.plan, input.secrets))
-        input.secrets.insert(name, kPasswordNotGiven);
+    if (session().profile() == nullptr)
+        return showReviews({});
     m_reading = Reading::Running;
-    m_watcher.setFuture(reviewHomesLater(input));
+    m_watcher.setFuture(reviewHomesLater(
+        workOf(session()), state == Ready ? Result<ClusterPreview>(changes().preview())
+                                          : tl::unexpected(changes().error())));
 }
 
 QString HomesTarget::reasonNotReady() const
 {
+    if (m_reading == Reading::Outdated && changes().state() == PlannedChanges::State::Ready)
+        return tr("Check the folders again");
     if (m_reading != Reading::Done)
         return tr("Reading the installation folders");
     if (m_restore->isRunning())
         return tr("Restoring the files");
-    if (!interrupted().isEmpty())
+    if (!interruptedFolders().isEmpty())
         return tr("Restore the interrupted deployment first");
     if (const auto blocked = static_cast<int>(std::ranges::count_if(m_reviews, isBlocked));
         blocked > 0)
         return tr("%n nodes cannot be changed", nullptr, blocked);
-    return m_toWrite.isEmpty() ? tr("All nodes on this computer are up to date") : QString();
+    return m_toWrite.isEmpty() ? tr("Choose the folders") : QString();
 }
 
 DeployMessage HomesTarget::ready() const
 {
     if (m_reading != Reading::Done)
         return {u"running"_s, tr("Reading the installation folders")};
-    if (const QStringList homes = interrupted(); !homes.isEmpty())
+    if (const QStringList homes = interruptedFolders(); !homes.isEmpty())
         return {u"error"_s, tr("An earlier deployment was interrupted"),
                 tr("%n nodes may have both old and new files. Restore the previous files first.",
                    nullptr, static_cast<int>(homes.size())),
@@ -131,26 +166,49 @@ DeployMessage HomesTarget::ready() const
     if (blocked != m_reviews.cend())
         return {u"error"_s, tr("%1 cannot be changed").arg(blocked->changes.nodeId),
                 blocked->problem->text(), tr("Chec&k again")};
-    const qsizetype away = std::ranges::count_if(m_reviews, isAway);
-    if (!m_reviews.isEmpty() && away == m_reviews.size())
-        return {u"hint"_s, tr("No node is installed on this computer"),
-                tr("Check the installation folders on the Nodes and roles page. For other hosts, "
-                   "create bundles."),
-                tr("&Show")};
+    if (std::ranges::none_of(m_reviews, &HomeReview::isChosen))
+        return {u"hint"_s, tr("Choose the folders"),
+                tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
+                   "the hosts stay as they are in the plan.")};
+    return plannedMessage();
+}
+
+DeployMessage HomesTarget::plannedMessage() const
+{
+    QStringList sentences;
+    if (const auto unpacked = std::ranges::count_if(m_toWrite, &HomeReview::needsUnpacking))
+        sentences.append(
+            tr("The product pack is unpacked into %n folders first.", nullptr, int(unpacked)));
+    sentences.append(m_toWrite.isEmpty()
+                         ? tr("The chosen folders match the plan.")
+                         : tr("A backup is kept in das-setup-backup of each installation folder."));
+    if (const auto skipped =
+            m_reviews.size() - std::ranges::count_if(m_reviews, &HomeReview::isChosen))
+        sentences.append(tr("%n nodes have no folder and are skipped.", nullptr, int(skipped)));
     if (m_toWrite.isEmpty())
-        return {u"ok"_s, tr("Up to date"), tr("All nodes on this computer are up to date."),
-                tr("Chec&k again")};
-    const QString others = away == 0 ? QString() : tr(" %1 more are on other hosts.").arg(away);
+        return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
     return {{},
             tr("%n nodes will be changed", nullptr, count()),
-            tr("A backup is kept in das-setup-backup of each installation folder.") + others};
+            sentences.join(u' '),
+            {},
+            tr("Show chan&ges")};
+}
+
+void HomesTarget::alternative()
+{
+    emit page().stepRequested(u"changes"_s);
+}
+
+QStringList HomesTarget::missingPasswords() const
+{
+    return changes().preview().passwords.missing;
 }
 
 void HomesTarget::remedy()
 {
-    if (!m_written.isEmpty())
+    if (m_isResultShown)
         return emit backupsRequested();
-    if (const QStringList homes = interrupted(); !homes.isEmpty()) {
+    if (const QStringList homes = interruptedFolders(); !homes.isEmpty()) {
         return page().dialogs().confirm(
             tr("Restore %n nodes?", nullptr, static_cast<int>(homes.size())),
             tr("The nodes get the files that they had before the interrupted deployment."),
@@ -161,16 +219,13 @@ void HomesTarget::remedy()
                 emit changed();
             });
     }
-    if (m_reading == Reading::Done && !m_reviews.isEmpty() &&
-        std::ranges::all_of(m_reviews, isAway))
-        return emit page().goToFieldRequested(u"nodes/0/home"_s);
-    outdate();
+    changes().outdate();
     emit outdated();
 }
 
 bool HomesTarget::isDone() const
 {
-    return m_reading == Reading::Done && std::ranges::any_of(m_reviews, isSame) &&
+    return m_reading == Reading::Done && std::ranges::any_of(m_reviews, isUpToDate) &&
            m_toWrite.isEmpty() && std::ranges::none_of(m_reviews, isBlocked);
 }
 
@@ -182,28 +237,20 @@ QString HomesTarget::action() const
 void HomesTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<NodeFolder> homes;
-    for (const HomeChanges &home : m_toWrite)
-        homes.append({home.nodeId, home.home});
+    for (const HomeReview &folder : std::as_const(m_toWrite))
+        homes.append({folder.changes.nodeId, folder.changes.home});
     askAboutServers(homes, session().profile(), page().dialogs(), answer);
 }
 
 void HomesTarget::start()
 {
     QStringList homes;
-    for (const HomeChanges &home : std::as_const(m_toWrite))
-        homes.append(home.home);
+    for (const HomeReview &folder : std::as_const(m_toWrite))
+        homes.append(folder.changes.home);
     markHomesUnderWay(homes);
-    startWork([changes = m_toWrite,
-               planJson = planToJson(plan())](const Progress &progress) -> Result<QStringList> {
-        const Result<QList<AppliedHome>> applied = applyToHomes(changes, planJson, progress);
-        if (!applied)
-            return tl::unexpected(applied.error());
-        QStringList paths;
-        for (const AppliedHome &home : *applied) {
-            for (const QString &file : home.files)
-                paths.append(home.home + u'/' + file);
-        }
-        return paths;
+    m_fields->setEnabled(false);
+    startWork([folders = m_toWrite, work = workOf(session())](const Progress &progress) {
+        return writeFolders(folders, work, progress);
     });
 }
 
@@ -213,58 +260,108 @@ QString HomesTarget::showProgress(int done)
     return tr("Preparing node %1 of %2: %3")
         .arg(done + 1)
         .arg(count())
-        .arg(m_toWrite.value(done).nodeId);
+        .arg(m_toWrite.value(done).changes.nodeId);
+}
+
+void HomesTarget::addFields()
+{
+    QPushButton *choose =
+        newButton(tr("Choose &parent folder..."), u"chooseParentFolderButton"_s, u"folder"_s);
+    connect(choose, &QPushButton::clicked, this, &HomesTarget::chooseParentFolder);
+    auto *row = newLayout<QHBoxLayout>(m_fields);
+    row->addWidget(choose);
+    row->addWidget(new SecondaryLabel(tr("Each node uses the folder with its name in it. Missing "
+                                         "folders are unpacked from the product pack.")),
+                   1);
+}
+
+/// Gives each row a button. It takes no focus, because Enter in the table has the same effect.
+void HomesTarget::addChooseButtons()
+{
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        const QModelIndex cell = m_model->index(row, kChooseFolderColumn);
+        if (m_table->indexWidget(cell) != nullptr)
+            continue;
+        QPushButton *button = newButton(tr("Choose..."), u"chooseNodeFolderButton%1"_s.arg(row));
+        button->setFocusPolicy(Qt::NoFocus);
+        connect(button, &QPushButton::clicked, this, [this, row] { chooseFolder(row); });
+        m_table->setIndexWidget(cell, button);
+    }
+}
+
+void HomesTarget::chooseFolder(int row)
+{
+    if (page().blocksNavigation())
+        return;
+    const QString nodeId = m_model->rows()[row].name;
+    page().dialogs().chooseFolder(
+        tr("Installation folder (DAS_HOME) of %1").arg(nodeId), u"homes"_s,
+        [this, nodeId](const QString &path) {
+            session().update(tr("change of %1").arg(nodeId), [&](ClusterPlan &plan) {
+                const auto node = std::ranges::find(plan.nodes, nodeId, &NodePlan::id);
+                if (node != plan.nodes.end())
+                    node->localFolder = path;
+            });
+        });
+}
+
+void HomesTarget::chooseParentFolder()
+{
+    page().dialogs().chooseFolder(
+        tr("Parent folder of the installation folders"), u"homes"_s, [this](const QString &path) {
+            session().update(tr("change of the folders"),
+                             [&path](ClusterPlan &plan) { setFoldersBelow(plan, path); });
+        });
 }
 
 void HomesTarget::outdate()
 {
-    if (isWorking())
-        return;
     m_watcher.cancel();
     m_reading = Reading::Outdated;
-    if (m_table->isVisible())
-        emit changed();
 }
 
-void HomesTarget::adopt(const QList<HomeReview> &reviews)
+void HomesTarget::showReviews(const QList<HomeReview> &reviews)
 {
     m_reading = Reading::Done;
     m_reviews = reviews;
     m_toWrite.clear();
     QList<DeployRow> rows;
     for (const HomeReview &review : reviews) {
-        rows.append(homeRowOf(review));
-        if (review.isWritable() && !isSame(review))
-            m_toWrite.append(review.changes);
+        rows.append(plannedRowOf(review));
+        if (review.isWritable() && !isUpToDate(review))
+            m_toWrite.append(review);
     }
     m_model->setRows(rows);
+    addChooseButtons();
     emit changed();
 }
 
 void HomesTarget::finishWork(const Result<QStringList> &paths)
 {
     unmarkHomesUnderWay();
-    m_reading = Reading::Outdated;
+    m_fields->setEnabled(true);
     if (paths) {
-        m_written = *paths;
+        m_isResultShown = true;
         m_model->setAll(DeployState::Done);
         return emit finished(
             DeployPhase::Written,
             {u"ok"_s, tr("Deployed to %n nodes", nullptr, count()),
-             tr("%1 files changed. You can undo this deployment on the Backups tab.")
-                 .arg(m_written.size()),
+             tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
+                int(paths->size())),
              tr("&Restore...")});
     }
     m_model->setAll(DeployState::Failed);
     if (isStopAsked())
         return emit finished(DeployPhase::Stopped,
-                             {u"hint"_s, tr("Stopped. Nothing was changed"),
-                              tr("All nodes still have their previous files.")});
+                             {u"hint"_s, tr("Stopped. No node was configured"),
+                              tr("All nodes still have their previous files. Folders that were "
+                                 "already unpacked remain."),
+                              tr("Chec&k again")});
     emit finished(DeployPhase::Failed, {u"error"_s, tr("The deployment failed"),
                                         paths.error().text(), tr("Chec&k again")});
 }
 
-QStringList HomesTarget::interrupted() const
+QStringList HomesTarget::interruptedFolders() const
 {
     QStringList homes;
     for (const HomeReview &review : m_reviews) {

@@ -10,8 +10,8 @@ namespace das {
 
 class HomeRestore;
 
-/// The homes of the plan that are on this machine, as `das-setup deploy --local` writes them. What
-/// is written is what was read for the table: a file that changes in between is refused.
+/// Writes the reviewed changes into installation folders on this computer, as
+/// `das-setup deploy --local` does. A file that was edited since the review makes it fail.
 class HomesTarget : public DeployTarget {
     Q_OBJECT
 
@@ -19,37 +19,43 @@ public:
     HomesTarget(PlanPage &page, PlanSession &session);
     ~HomesTarget() override;
 
+    QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage ready() const override;
     void remedy() override;
+    void alternative() override;
+    QStringList missingPasswords() const override;
     bool isDone() const override;
     QString action() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int done) override;
     int count() const override { return int(m_toWrite.size()); }
-    QStringList paths() const override { return m_written; }
-
-    /// The homes have to be read again before anything is written.
-    void outdate();
 
 private:
     enum class Reading : quint8 { Outdated, Running, Done };
 
-    void adopt(const QList<HomeReview> &reviews);
+    void addFields();
+    void addChooseButtons();
+    void chooseFolder(int row);
+    void chooseParentFolder();
+    void outdate();
+    void showReviews(const QList<HomeReview> &reviews);
+    DeployMessage plannedMessage() const;
     void finishWork(const Result<QStringList> &paths) override;
-    QStringList interrupted() const;
+    QStringList interruptedFolders() const;
 
     HomeRestore *m_restore;
     DeployModel *m_model;
+    QWidget *m_fields;
     PlanTable *m_table;
     QFutureWatcher<QList<HomeReview>> m_watcher;
     Reading m_reading = Reading::Outdated;
-    QList<HomeReview> m_reviews;  ///< in the order of the nodes
-    QList<HomeChanges> m_toWrite; ///< those with something to write
-    QStringList m_written;        ///< paths of the last write, for as long as it stands
+    QList<HomeReview> m_reviews;  ///< The folders of all nodes, in plan order.
+    QList<HomeReview> m_toWrite;  ///< The folders that will change.
+    bool m_isResultShown = false; ///< True while the page shows a successful deployment.
 };
 
 } // namespace das

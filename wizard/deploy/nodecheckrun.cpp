@@ -100,7 +100,7 @@ int NodeCheckRun::countNotReady() const
 DeployMessage NodeCheckRun::message() const
 {
     if (!m_isBegun)
-        return {u"todo"_s, tr("The nodes are not checked"),
+        return {u"todo"_s, tr("Nodes not checked yet"),
                 tr("Checks the requirements and connections of each node. Nothing is changed."),
                 tr("Chec&k nodes")};
     if (m_watcher.isRunning())

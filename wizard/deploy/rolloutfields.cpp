@@ -154,9 +154,15 @@ void RolloutFields::store(const QString &planKey)
     m_session.update(RolloutTarget::tr("change of the SSH settings"), change, planKey);
 }
 
+void RolloutFields::setCanMakeDatabases(bool canMakeDatabases)
+{
+    m_canMakeDatabases = canMakeDatabases;
+    m_makesDatabases->setVisible(canMakeDatabases);
+}
+
 bool RolloutFields::makesDatabases() const
 {
-    return m_makesDatabases->isChecked();
+    return m_canMakeDatabases && m_makesDatabases->isChecked();
 }
 
 QWidget *RolloutFields::fieldFor(const QString &planKey) const

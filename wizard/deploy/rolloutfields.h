@@ -18,6 +18,8 @@ class RolloutFields : public QWidget {
 public:
     explicit RolloutFields(PlanSession &session);
 
+    /// Shows or hides the option to create databases, which needs the database password.
+    void setCanMakeDatabases(bool canMakeDatabases);
     bool makesDatabases() const;
     /// Returns the field for a plan setting such as "ssh/user", or nullptr if there is none.
     QWidget *fieldFor(const QString &planKey) const;
@@ -39,6 +41,7 @@ private:
     PlanSession &m_session;
     QMap<QString, QLineEdit *> m_edits; ///< The fields by plan key.
     QCheckBox *m_makesDatabases = nullptr;
+    bool m_canMakeDatabases = true;
 };
 
 } // namespace das

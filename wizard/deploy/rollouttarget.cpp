@@ -25,6 +25,24 @@ DeployMessage withWarning(DeployMessage message, const QString &warning)
     return message;
 }
 
+QString nodeFileText(const QString &node, const QString &path)
+{
+    return node + u": "_s + path;
+}
+
+/// Returns the files that the deployment would write although they are not in `agreed`.
+QStringList filesBeyond(const QSet<QString> &agreed, const DeploymentReview &review)
+{
+    QStringList files;
+    for (const auto &[node, paths] : review.files.asKeyValueRange()) {
+        for (const QString &path : paths) {
+            if (!agreed.contains(nodeFileText(node, path)))
+                files.append(nodeFileText(node, path));
+        }
+    }
+    return files;
+}
+
 } // namespace
 
 RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
@@ -62,7 +80,12 @@ void RolloutTarget::refresh()
     m_isReviewShown = false;
     m_openQuestions = {};
     m_acceptedHolder.clear();
+    m_unreviewedFiles.clear();
     m_removedNodeCount = 0;
+    if (changes().state() == PlannedChanges::State::Ready)
+        m_fields->setCanMakeDatabases(
+            session().secrets().contains(kDatabasePasswordName) ||
+            changes().bundleWork().secrets.contains(kDatabasePasswordName));
     if (canCheckHosts())
         m_hostCheck->follow(workOf(session()), DeploymentState::of(session()).access());
     m_model->setRows(canCheckHosts() ? m_hostCheck->nodes() : initialProgress(plan()));
@@ -114,6 +137,9 @@ void RolloutTarget::remedy()
 
 void RolloutTarget::alternative()
 {
+    if (m_openQuestions.review && !m_unreviewedFiles.isEmpty())
+        return page().dialogs().showText(tr("Files that were not in the review"),
+                                         m_unreviewedFiles.join(u'\n'));
     const auto failed = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
     if (m_canPutBack && failed != m_model->rows().end())
         return showLog(int(failed - m_model->rows().begin()));
@@ -172,19 +198,34 @@ void RolloutTarget::askToPutBack()
 
 QString RolloutTarget::action() const
 {
-    if (m_isReviewShown && m_resumeNode.isEmpty())
+    if (m_isReviewShown && m_resumeNode.isEmpty() && changing() > 0)
         return tr("&Change %n nodes", nullptr, changing());
     return m_resumeNode.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
                                   : tr("&Resume from %1").arg(m_resumeNode);
 }
 
-DeploymentOptions RolloutTarget::takeOptions(const ClusterWork &work)
+/// Returns the files that the user has seen, either in the review or as a difference from it.
+QSet<QString> RolloutTarget::agreedFiles() const
+{
+    QSet<QString> files(m_unreviewedFiles.begin(), m_unreviewedFiles.end());
+    for (const NodePreview &node : changes().preview().nodes) {
+        for (const FilePreview &file : node.files)
+            files.insert(nodeFileText(node.nodeId, file.change.path));
+    }
+    return files;
+}
+
+DeploymentOptions RolloutTarget::takeOptions()
 {
     DeploymentOptions options =
         m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
     options.skipsHostChecks = m_hostCheck->countNotReady() > 0; // The user agreed in confirm().
-    if (m_fields->makesDatabases())
+    if (m_fields->makesDatabases()) {
+        ClusterWork work = workOf(session());
+        if (m_kind != DeploymentKind::Undo) // The step also tests the passwords that are written.
+            work.secrets.insert(changes().bundleWork().secrets);
         options.prepareDatabases = databasePreparationStep(work);
+    }
     if (const QString holder = std::exchange(m_openQuestions, {}).holder; !holder.isEmpty())
         m_acceptedHolder = holder;
     options.confirmTakeOver = [this, accepted = m_acceptedHolder](const QString &holder) {
@@ -193,10 +234,11 @@ DeploymentOptions RolloutTarget::takeOptions(const ClusterWork &work)
         return holder == accepted;
     };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
-                              mayStopServers = m_isReviewShown,
+                              mayStopServers = m_isReviewShown, files = agreedFiles(),
                               removable = m_removedNodeCount](const DeploymentReview &review) {
         const bool isAgreed = isUndo || ((mayStopServers || !review.stopsServers) &&
-                                         review.removedNodeCount <= removable);
+                                         review.removedNodeCount <= removable &&
+                                         filesBeyond(files, review).isEmpty());
         if (!isAgreed)
             m_openQuestions.review = review;
         return isAgreed;
@@ -211,12 +253,12 @@ void RolloutTarget::start()
 {
     m_fields->setEnabled(false);
     m_underWay.begin(session().filePath());
-    ClusterWork work = workOf(session());
+    ClusterWork work = m_kind == DeploymentKind::Undo ? workOf(session()) : changes().bundleWork();
     const std::optional<ClusterPlan> earlier = std::exchange(m_toPutBack, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
         work.plan = earlier.value_or(work.plan);
     m_watcher.setFuture(QtConcurrent::run(
-        [work, base = takeOptions(work)](QPromise<Result<DeploymentResult>> &promise) {
+        [work, base = takeOptions()](QPromise<Result<DeploymentResult>> &promise) {
             DeploymentOptions options = base;
             options.reportProgress = [&promise](const QList<NodeProgress> &nodes) {
                 promise.addResult(DeploymentResult{.nodes = nodes});
@@ -254,16 +296,19 @@ QString RolloutTarget::showProgress(int /*done*/)
 
 QString RolloutTarget::stopText() const
 {
+    return tr("Stops after the current step. Running servers keep running.");
+}
+
+QString RolloutTarget::progressDetail() const
+{
     QSet<int> groups;
     for (const NodeProgress &node : m_model->rows()) {
         if (node.group > 0 && node.step < DeploymentStep::Joined)
             groups.insert(node.group);
     }
-    const QString stop = tr("Stops after the current step. Running servers keep running.");
     return groups.isEmpty() || isStopAsked() || m_kind == DeploymentKind::Undo
-               ? stop
-               : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup) +
-                     u'\n' + stop;
+               ? QString()
+               : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup);
 }
 
 int RolloutTarget::count() const
@@ -296,6 +341,7 @@ void RolloutTarget::finish()
         return finishEarly(*end, kind);
     m_acceptedHolder.clear();
     m_isReviewShown = false;
+    m_unreviewedFiles.clear();
     if (kind == DeploymentKind::Deploy)
         return emit finished(DeployPhase::Written, withWarning(rolledOut(), end->warning));
     m_hostCheck->forget();
@@ -308,6 +354,7 @@ void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind k
         return emit finished(DeployPhase::Stopped, takeOverMessage(m_openQuestions.holder));
     if (m_openQuestions.review) {
         m_isReviewShown = true;
+        m_unreviewedFiles += filesBeyond(agreedFiles(), *m_openQuestions.review);
         m_removedNodeCount = m_openQuestions.review->removedNodeCount;
         m_model->setRows(m_openQuestions.review->nodes);
         return emit finished(DeployPhase::Stopped, reviewMessage());
@@ -335,6 +382,15 @@ void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind k
 /// Returns the message that announces the changes to running servers.
 DeployMessage RolloutTarget::reviewMessage() const
 {
+    if (!m_unreviewedFiles.isEmpty())
+        return {
+            u"warning"_s,
+            tr("%n files that you have not reviewed would change", nullptr,
+               int(m_unreviewedFiles.size())),
+            tr("Nothing was changed. The nodes have other files or passwords than this "
+               "computer expected. If you continue, running servers restart as the table shows."),
+            {},
+            tr("Show f&iles")};
     return {u"hint"_s, tr("%n nodes will change, one after another", nullptr, changing()),
             tr("The table shows the order. Each node joins before the next one stops.")};
 }

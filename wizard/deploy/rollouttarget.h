@@ -40,6 +40,7 @@ public:
     void stop() override;
     QString showProgress(int done) override;
     QString stopText() const override;
+    QString progressDetail() const override;
     int count() const override;
 
 private:
@@ -49,7 +50,8 @@ private:
         std::optional<DeploymentReview> review;
     };
 
-    DeploymentOptions takeOptions(const ClusterWork &work);
+    DeploymentOptions takeOptions();
+    QSet<QString> agreedFiles() const;
     void show(const QList<NodeProgress> &nodes);
     void finish();
     void finishEarly(const DeploymentResult &result, DeploymentKind kind);
@@ -79,6 +81,8 @@ private:
     QString m_acceptedHolder; ///< The owner of the deployment that the user has agreed to replace.
     /// The worker thread writes this value. Read it only while no run is in progress.
     OpenQuestions m_openQuestions;
+    /// The files, as "node: path", that an earlier run has found to differ from the review.
+    QStringList m_unreviewedFiles;
     int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
     QString m_resumeNode;       ///< the node that an earlier run ended at
     RolloutMarker m_underWay;

@@ -1,77 +1,56 @@
 #include "review/changesjob.h"
 
-#include "change/linediff.h"
 #include "document/secretvalues.h"
-#include "export/bundle.h"
 #include "session/plansession.h"
 
+#include <QFileInfo>
 #include <QtConcurrentRun>
 
-#include <numeric>
+#include <algorithm>
 
 namespace das {
 
 namespace {
 
-FilePreview filePreview(const FileChange &file, const FileDiff &masked, const FileDiff &shown)
+/// Returns a task that creates the diffs of a node and appends them to `preview`.
+NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
 {
-    FilePreview preview{.path = file.path,
-                        .size = file.after.size(),
-                        .isNew = file.isNew,
-                        .isBinary = file.isBinary,
-                        .added = masked.addedLineCount,
-                        .removed = masked.removedLineCount,
-                        .masked = masked.unified,
-                        .shown = shown.unified,
-                        .changes = {}};
-    preview.changes.reserve(file.changes.size());
-    for (const Change &change : file.changes)
-        preview.changes.append({.editId = change.editId,
-                                .line = change.line,
-                                .secret = change.secret,
-                                .before = change.before,
-                                .after = change.after,
-                                .why = change.reason});
-    return preview;
-}
-
-/// Compares the files of one node after the other, and adds each to the preview.
-NodeTask comparison(ClusterPreview &preview)
-{
-    return [&preview, masking = NodeDiffs(PasswordVisibility::Masked),
+    return [&preview, &review, masking = NodeDiffs(PasswordVisibility::Masked),
             showing = NodeDiffs(PasswordVisibility::Shown)](
-               int /*index*/, const NodeChanges &changes,
+               int index, const NodeChanges &changes,
                const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
-        QList<FileDiff> masked;
-        QList<FileDiff> shown;
+        NodePreview node{changes.nodeId, review.baseline(index), {}, changes.refusalReason};
         for (const FileChange &file : changes.files) {
-            masked.append(masking.cachedUnifiedDiff(changes.nodeId, file));
-            const bool hasSecret = masked.last().unified.contains(kMaskedPassword);
-            shown.append(hasSecret ? showing.cachedUnifiedDiff(changes.nodeId, file)
-                                   : masked.last());
+            const FileDiff masked = masking.cachedUnifiedDiff(changes.nodeId, file);
+            const bool hasSecret = masked.unified.contains(kMaskedPassword);
+            node.files.append({file, masked,
+                               hasSecret ? showing.cachedUnifiedDiff(changes.nodeId, file).unified
+                                         : masked.unified});
         }
-        return [&preview, changes, masked, shown] {
-            NodePreview &node = preview.nodes.emplaceBack();
-            node.nodeId = changes.nodeId;
-            for (qsizetype i = 0; i < masked.size(); ++i)
-                node.files.append(filePreview(changes.files[i], masked[i], shown[i]));
-        };
+        return [&preview, node] { preview.nodes.append(node); };
     };
 }
 
-Result<ClusterPreview> previewOf(const ClusterWork &work, const Progress &begin)
+Result<ClusterPreview> previewOf(ClusterWork work, const QStringList &replacedPasswords,
+                                 const Progress &progress)
 {
-    const QList<NodeStart> starts =
-        work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work);
+    const bool hasPack = QFileInfo::exists(work.source);
+    const auto newReview = [&] {
+        ChangeReview review(work, replacedPasswords);
+        if (!hasPack)
+            review.selectNodesWithOwnFiles();
+        return review;
+    };
     ClusterPreview preview;
-    const auto newTask = [&preview] { return comparison(preview); };
-    if (const Result<> done = forEachNode(work, starts, newTask, begin); !done)
-        return tl::unexpected(done.error());
-    ClusterPlan plan = work.plan;
-    plan.nodes = plan.nodes.first(1); // as many files whatever the number of nodes
-    preview.ownFiles = nodeBundle(*work.profile, plan, plan.nodes.first(), {}).size();
-    preview.clusterFiles = clusterFolder(*work.profile, plan, {}).size();
-    return preview;
+    preview.passwords = choosePasswords(work, newReview().sources(), replacedPasswords);
+    preview.bundlePasswords = hasPack
+                                  ? choosePasswords(work, startsOfBundles(work), replacedPasswords)
+                                  : preview.passwords;
+    work.secrets = preview.passwords.secrets;
+    const ChangeReview review = newReview();
+    return review.run([&] { return newDiffTask(preview, review); }, progress).map([&preview] {
+        return preview;
+    });
 }
 
 } // namespace
@@ -89,33 +68,36 @@ ClusterWork workOf(const PlanSession &session)
     return work;
 }
 
-qsizetype ClusterPreview::files() const
+int ClusterPreview::fileCount() const
 {
-    return std::accumulate(
-        nodes.cbegin(), nodes.cend(), qsizetype(0),
-        [](qsizetype sum, const NodePreview &node) { return sum + node.files.size(); });
+    qsizetype count = 0;
+    for (const NodePreview &node : nodes)
+        count += node.files.size();
+    return int(count);
 }
 
-int ClusterPreview::lines() const
+int ClusterPreview::changedNodeCount() const
 {
-    int sum = 0;
+    return int(std::ranges::count_if(
+        nodes, [](const NodePreview &node) { return !node.files.isEmpty(); }));
+}
+
+int ClusterPreview::lineCount() const
+{
+    int count = 0;
     for (const NodePreview &node : nodes) {
         for (const FilePreview &file : node.files)
-            sum += file.added + file.removed;
+            count += file.masked.addedLineCount + file.masked.removedLineCount;
     }
-    return sum;
+    return count;
 }
 
-QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &input)
+QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &work,
+                                             const QStringList &replacedPasswords)
 {
-    ClusterWork work = input;
-    work.isPreview = true;
-    return QtConcurrent::run([work](QPromise<Result<ClusterPreview>> &promise) {
-        promise.setProgressRange(0, int(work.plan.nodes.size()));
-        promise.addResult(previewOf(work, [&promise](int node) {
-            promise.setProgressValue(node);
-            return !promise.isCanceled();
-        }));
+    return QtConcurrent::run([work, replacedPasswords](QPromise<Result<ClusterPreview>> &promise) {
+        promise.addResult(previewOf(work, replacedPasswords,
+                                    [&promise](int /*node*/) { return !promise.isCanceled(); }));
     });
 }
 

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "change/linediff.h"
+#include "deploy/changereview.h"
 #include "support/result.h"
-#include "work/clusterwork.h"
+#include "work/nodepasswords.h"
 
 #include <QFuture>
 #include <QList>
@@ -10,47 +12,40 @@ namespace das {
 
 class PlanSession;
 
-/// The session's plan and passwords. Paths count from the folder of the plan file.
+/// Returns the session's plan, with absolute paths, and the passwords that the user has entered.
 ClusterWork workOf(const PlanSession &session);
 
-/// A value that an edit gives a file.
-struct ChangePreview {
-    QString editId;
-    int line = 0; ///< in the new file
-    bool secret = false;
-    QString before; ///< masked where secret
-    QString after;  ///< masked where secret
-    QString why;
-};
-
-/// One file of a node as the review shows it: of the file itself only what differs is kept.
+/// A pending change of one file, with its diff.
 struct FilePreview {
-    QString path;
-    qint64 size = 0; ///< of the new file
-    bool isNew = false;
-    bool isBinary = false;
-    int added = 0;   ///< lines
-    int removed = 0; ///< lines
-    QString masked;  ///< the unified diff
-    QString shown;   ///< the same with its passwords
-    QList<ChangePreview> changes;
+    FileChange change;
+    FileDiff masked; ///< The diff with masked passwords.
+    QString shown;   ///< The unified diff with visible passwords.
 };
 
+/// The pending changes of one node.
 struct NodePreview {
     QString nodeId;
+    Baseline baseline = Baseline::OriginalFiles;
     QList<FilePreview> files;
+    QString refusalReason; ///< The reason why the changes cannot be deployed, if there is one.
 };
 
+/// The pending changes of the nodes, in plan order. Without a product pack, nodes that have neither
+/// a folder nor a snapshot are left out.
 struct ClusterPreview {
     QList<NodePreview> nodes;
-    qsizetype ownFiles = 0;     ///< in das-setup/ of each bundle
-    qsizetype clusterFiles = 0; ///< in cluster/
-    qsizetype files() const;
-    int lines() const; ///< added and removed, of all files
+    DeploymentPasswords passwords; ///< The passwords from which `nodes` were computed.
+    /// The passwords for bundles and deployments over SSH, which do not start from local folders.
+    DeploymentPasswords bundlePasswords;
+
+    int fileCount() const;
+    int changedNodeCount() const;
+    int lineCount() const; ///< Returns the number of added and removed lines.
 };
 
-/// Computes the preview on a worker thread; the future's progress counts nodes. Cancelling it stops
-/// the work before the next node.
-QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &input);
+/// Computes the preview in a worker thread. `replacedPasswords` names the entered passwords that
+/// replace those of the nodes. Cancelling the future stops the work before the next node.
+QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &work,
+                                             const QStringList &replacedPasswords);
 
 } // namespace das

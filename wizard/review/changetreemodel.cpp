@@ -1,6 +1,7 @@
 #include "review/changetreemodel.h"
 
 #include "look/icons.h"
+#include "review/changetexts.h"
 
 #include <QHash>
 
@@ -10,27 +11,15 @@ namespace das {
 
 namespace {
 
-/// "Auto commit" of "sync.autoCommit".
-QString nameOf(const QString &editId)
-{
-    QString name;
-    for (const QChar c : editId.section(u'.', -1)) {
-        if (c.isUpper() && !name.isEmpty() && name.back().isLower())
-            name += u' ';
-        name += name.isEmpty() ? c.toUpper() : c.toLower();
-    }
-    return name;
-}
-
 QString linesText(const FilePreview &file)
 {
-    if (file.isNew)
+    if (file.change.isNew)
         return ChangeTreeModel::tr("new");
     QStringList parts;
-    if (file.added > 0)
-        parts.append(u"+%1"_s.arg(file.added));
-    if (file.removed > 0)
-        parts.append(u"\u2212%1"_s.arg(file.removed));
+    if (file.masked.addedLineCount > 0)
+        parts.append(u"+%1"_s.arg(file.masked.addedLineCount));
+    if (file.masked.removedLineCount > 0)
+        parts.append(u"\u2212%1"_s.arg(file.masked.removedLineCount));
     return parts.isEmpty() ? ChangeTreeModel::tr("replaced") : parts.join(u' ');
 }
 
@@ -93,11 +82,13 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByNode() const
         Row &top = rows.emplace_back(Row{.kind = Kind::Node, .node = node});
         for (int file = 0; const FilePreview &changed : preview.files) {
             Row &row = top.below.emplace_back(Row{.kind = Kind::File, .node = node, .file = file});
-            for (int change = 0; change < int(changed.changes.size()); ++change)
+            for (int change = 0; change < int(changed.change.changes.size()); ++change)
                 row.below.push_back(
                     {.kind = Kind::Change, .node = node, .file = file, .change = change});
             ++file;
         }
+        if (top.below.empty())
+            rows.pop_back();
         ++node;
     }
     return rows;
@@ -108,9 +99,9 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
     std::vector<Row> rows;
     QHash<QString, size_t> places;
     const auto add = [this](std::vector<Row> &changes, const Row &row) {
-        const ChangePreview &change = changeOf(row);
+        const Change &change = changeOf(row);
         const auto same = std::ranges::find_if(changes, [&](const Row &known) {
-            const ChangePreview &other = changeOf(known);
+            const Change &other = changeOf(known);
             return other.editId == change.editId && other.after == change.after &&
                    other.before == change.before;
         });
@@ -119,13 +110,13 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
     };
     for (int node = 0; const NodePreview &preview : m_preview.nodes) {
         for (int file = 0; const FilePreview &changed : preview.files) {
-            if (!places.contains(changed.path)) {
-                places.insert(changed.path, rows.size());
+            if (!places.contains(changed.change.path)) {
+                places.insert(changed.change.path, rows.size());
                 rows.push_back({.kind = Kind::File, .node = node, .file = file});
             }
-            Row &row = rows[places[changed.path]];
+            Row &row = rows[places[changed.change.path]];
             row.nodeIds.append(preview.nodeId);
-            for (int change = 0; change < int(changed.changes.size()); ++change)
+            for (int change = 0; change < int(changed.change.changes.size()); ++change)
                 add(row.below,
                     {.kind = Kind::Change, .node = node, .file = file, .change = change});
             ++file;
@@ -157,9 +148,9 @@ bool ChangeTreeModel::holds(const Row &row) const
     if (row.kind == Kind::Node)
         return isIn(nodeOf(row).nodeId);
     if (row.kind == Kind::File)
-        return isIn(fileOf(row).path);
-    const ChangePreview &change = changeOf(row);
-    return isIn(change.after) || isIn(change.before) || isIn(change.why) || isIn(titleOf(row)) ||
+        return isIn(fileOf(row).change.path);
+    const Change &change = changeOf(row);
+    return isIn(change.after) || isIn(change.before) || isIn(change.reason) || isIn(titleOf(row)) ||
            std::ranges::any_of(row.nodeIds, isIn);
 }
 
@@ -230,9 +221,9 @@ QString ChangeTreeModel::titleOf(const Row &row) const
     if (row.kind == Kind::Node)
         return nodeOf(row).nodeId;
     if (row.kind == Kind::File)
-        return fileOf(row).path.section(u'/', -1);
-    const ChangePreview &change = changeOf(row);
-    const QString name = nameOf(change.editId);
+        return fileOf(row).change.path.section(u'/', -1);
+    const Change &change = changeOf(row);
+    const QString name = editTitle(change.editId);
     const QString value = change.after.contains(u'\n') ? QString() : change.after;
     const bool isShown = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
     return isShown ? name + u": "_s + value : name;
@@ -243,8 +234,8 @@ QString ChangeTreeModel::detailOf(const Row &row) const
     if (row.kind == Kind::Node)
         return {};
     if (row.kind == Kind::Change)
-        return changeOf(row).why;
-    const QString folder = fileOf(row).path.section(u'/', 0, -2);
+        return changeOf(row).reason;
+    const QString folder = fileOf(row).change.path.section(u'/', 0, -2);
     return folder.startsWith("repository/"_L1) ? folder.mid(11) : folder;
 }
 
@@ -263,8 +254,8 @@ QString ChangeTreeModel::toolTipOf(const Row &row) const
     if (row.kind == Kind::Node)
         return {};
     if (row.kind == Kind::File)
-        return fileOf(row).path;
-    const ChangePreview &change = changeOf(row);
+        return fileOf(row).change.path;
+    const Change &change = changeOf(row);
     if (!row.nodeIds.isEmpty())
         return row.nodeIds.join(u", "_s);
     return change.before.isEmpty() ? change.after

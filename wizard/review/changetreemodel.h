@@ -62,7 +62,7 @@ private:
 
     const NodePreview &nodeOf(const Row &row) const { return m_preview.nodes[row.node]; }
     const FilePreview &fileOf(const Row &row) const { return nodeOf(row).files[row.file]; }
-    const ChangePreview &changeOf(const Row &row) const { return fileOf(row).changes[row.change]; }
+    const Change &changeOf(const Row &row) const { return fileOf(row).change.changes[row.change]; }
     QString titleOf(const Row &row) const;
     QString detailOf(const Row &row) const;
     QString countOf(const Row &row) const;

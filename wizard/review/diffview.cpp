@@ -30,8 +30,8 @@ DiffView::DiffView(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new QWidg
 {
     m_gutter->installEventFilter(this);
     setReadOnly(true);
-    setLayoutDirection(Qt::LeftToRight);        // code, in every language
-    setWordWrapMode(QTextOption::WrapAnywhere); // a URL has no blank
+    setLayoutDirection(Qt::LeftToRight); // code, in every language
+    setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);
     setUndoRedoEnabled(false);

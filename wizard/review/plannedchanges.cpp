@@ -1,7 +1,5 @@
 #include "review/plannedchanges.h"
 
-#include "change/computechanges.h"
-#include "plan/databases.h"
 #include "session/plansession.h"
 #include "steps/stepnames.h"
 
@@ -16,15 +14,17 @@ PlannedChanges &PlannedChanges::of(PlanSession &session)
 PlannedChanges::PlannedChanges(PlanSession &session) : QObject(&session), m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::outdate);
-    connect(&session, &PlanSession::secretsChanged, this, &PlannedChanges::outdate);
-    connect(&session, &PlanSession::issuesChanged, this, [this] {
-        if (m_state == State::NotPossible) // the homes may be known now
+    connect(&session, &PlanSession::secretsChanged, this, [this] {
+        m_replacements.removeIf([this](Secrets::iterator entry) {
+            return m_session.secrets().value(entry.key()) != entry.value();
+        });
+        outdate();
+    });
+    connect(&session, &PlanSession::fileStateChanged, this, [this] {
+        if (m_planFile != m_session.filePath())
             outdate();
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &PlannedChanges::finish);
-    connect(&m_watcher, &QFutureWatcherBase::progressValueChanged, this,
-            &PlannedChanges::progressed);
-    connect(&session, &PlanSession::fileStateChanged, this, &PlannedChanges::outdate);
 }
 
 PlannedChanges::~PlannedChanges()
@@ -36,35 +36,38 @@ void PlannedChanges::request()
 {
     if (m_state != State::Outdated)
         return;
-    ClusterWork input = workOf(m_session);
+    m_planFile = m_session.filePath();
+    const ClusterWork input = workOf(m_session);
     if (input.profile == nullptr)
         return setNotPossible({tr("Choose a supported product")}, u"product"_s);
-    const auto hasFiles = [this](const NodePlan &node) {
-        return !node.snapshot.isEmpty() ||
-               m_session.packs().homes.contains(node.folderOnThisComputer());
-    };
-    if (input.source.isEmpty() &&
-        (input.plan.nodes.isEmpty() || !std::ranges::all_of(input.plan.nodes, hasFiles)))
+    const auto hasOwnFiles = [](const NodeStart &source) { return !source.path.isEmpty(); };
+    if (input.source.isEmpty() && std::ranges::none_of(startsAsTheyAre(input), hasOwnFiles))
         return setNotPossible({tr("Choose a product pack")}, u"source"_s);
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
-    for (const QString &name : databasePasswordNames(input.plan) + QStringList(kSvnPasswordName)) {
-        if (!input.secrets.contains(name) && !input.source.isEmpty()) // else the nodes have theirs
-            input.secrets.insert(name, kPasswordNotGiven);
-    }
     m_state = State::Running;
-    m_watcher.setFuture(previewLater(input));
+    m_watcher.setFuture(previewLater(input, replacedPasswords()));
     emit changed();
 }
 
-QStringList PlannedChanges::missingPasswords() const
+void PlannedChanges::replacePassword(const QString &name)
 {
-    QStringList names;
-    for (const QString &key : missingSecrets(m_session.plan(), m_session.secrets()))
-        names.append(key == kDatabasePasswordName
-                         ? QString(m_session.plan().connection().type->title)
-                         : tr("Subversion"));
-    return names;
+    m_replacements.insert(name, m_session.secrets().value(name));
+    outdate();
+}
+
+void PlannedChanges::keepPasswords()
+{
+    m_replacements.clear();
+    outdate();
+}
+
+ClusterWork PlannedChanges::bundleWork() const
+{
+    ClusterWork work = workOf(m_session);
+    if (m_state == State::Ready)
+        work.secrets = m_preview.bundlePasswords.secrets;
+    return work;
 }
 
 void PlannedChanges::outdate()
@@ -80,7 +83,7 @@ void PlannedChanges::outdate()
 
 void PlannedChanges::finish()
 {
-    if (m_watcher.isCanceled())
+    if (m_state != State::Running || m_watcher.isCanceled())
         return;
     const Result<ClusterPreview> result = m_watcher.result();
     if (!result)

@@ -7,11 +7,8 @@
 
 namespace das {
 
-/// What stands in the place of a password that was not given yet.
-inline const QString kPasswordNotGiven = u"password-not-given-yet"_s;
-
-/// The changes of the session's plan, for every page that shows them. They are computed on a worker
-/// thread when a page asks for them and the plan or the passwords have changed since.
+/// Holds the pending changes of the session's plan. The Review page shows them, and the Deploy page
+/// writes them. They are computed in a worker thread when a page requests them.
 class PlannedChanges : public QObject {
     Q_OBJECT
 
@@ -19,38 +16,45 @@ public:
     enum class State : quint8 { Outdated, Running, Ready, NotPossible };
 
     ~PlannedChanges() override;
-    /// The one of this session, which owns it.
+    /// Returns the instance for `session`, creating it on first use. The session owns it.
     static PlannedChanges &of(PlanSession &session);
 
-    /// Computes them unless they are current already.
+    /// Starts computing the changes if they are outdated.
     void request();
+    /// Discards the changes. Call this when the files of the nodes may have changed.
+    void outdate();
+
+    /// Lets the entered password `name` replace the one on the nodes, until it is edited again.
+    void replacePassword(const QString &name);
+    /// Lets the nodes keep their passwords again.
+    void keepPasswords();
+    QStringList replacedPasswords() const { return m_replacements.keys(); }
 
     State state() const { return m_state; }
-    /// How many nodes were compared while they are computed.
-    int progress() const { return m_watcher.progressValue(); }
-    /// Empty unless Ready.
+    /// Returns the pending changes. They are empty unless the state is Ready.
     const ClusterPreview &preview() const { return m_preview; }
-    /// Why they are not possible.
+    /// Returns the input for bundles or a deployment over SSH. If the state is not Ready, it has
+    /// the passwords that the user has entered.
+    ClusterWork bundleWork() const;
+    /// Returns the reason for the state NotPossible.
     const Error &error() const { return m_error; }
-    /// The step on which that is put right: "start".
+    /// Returns the ID of the step on which the user can correct error(), such as "start".
     const QString &stepToFix() const { return m_stepToFix; }
-    /// The passwords for which kPasswordNotGiven stands: of the databases, of "Subversion".
-    QStringList missingPasswords() const;
 
 signals:
     void changed();
-    void progressed();
 
 private:
     explicit PlannedChanges(PlanSession &session);
-    void outdate();
     void finish();
     void setNotPossible(const Error &error, const QString &where);
 
     PlanSession &m_session;
-    QFutureWatcher<Result<ClusterPreview>> m_watcher; ///< of the newest computation only
+    QFutureWatcher<Result<ClusterPreview>> m_watcher; ///< Watches only the newest computation.
     State m_state = State::Outdated;
     ClusterPreview m_preview;
+    Secrets m_replacements; ///< The tested passwords that replace those of the nodes.
+    QString m_planFile;     ///< The file against which the plan's relative paths were resolved.
     Error m_error;
     QString m_stepToFix;
 };

@@ -1,0 +1,159 @@
+#include "deploy/changereview.h"
+
+#include "apply/backupset.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the edits in `planned` that `deployed` lacks, each with the deployed value as its old
+/// one.
+QList<Change> editsSince(const QList<Change> &deployed, QList<Change> planned)
+{
+    planned.removeIf([&deployed](const Change &change) {
+        return std::ranges::any_of(deployed, [&change](const Change &earlier) {
+            return earlier.editId == change.editId && earlier.after == change.after;
+        });
+    });
+    for (Change &change : planned) {
+        if (const auto earlier = std::ranges::find(deployed, change.editId, &Change::editId);
+            earlier != deployed.end())
+            change.before = earlier->after;
+    }
+    return planned;
+}
+
+/// Returns the changes that lead from `deployed` to `planned`. Both start from the original files.
+QList<FileChange> filesSince(const QList<FileChange> &deployed, QList<FileChange> planned)
+{
+    for (const FileChange &earlier : deployed) {
+        const auto file = std::ranges::find(planned, earlier.path, &FileChange::path);
+        if (file != planned.end()) {
+            file->before = earlier.after;
+            file->isNew = false;
+            file->changes = editsSince(earlier.changes, file->changes);
+        } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) { // Added jars stay.
+            planned.append({earlier.path,
+                            earlier.after,
+                            earlier.before,
+                            earlier.mode,
+                            false,
+                            earlier.isBinary,
+                            {}});
+        }
+    }
+    planned.removeIf([](const FileChange &file) { return file.before == file.after; });
+    return planned;
+}
+
+/// Replaces the edits of `changes`, which describe the way from the original files, by the edits
+/// that the current files in the node's folder need. The contents of the files stay as they are.
+void describeEditsOfFolder(NodeChanges &changes, const NodeStart &source, const ClusterWork &work)
+{
+    const Result<NodeChanges> current = openPack(source.path).and_then([&](const auto &folder) {
+        return computeChanges(*work.profile, work.plan, source.node, work.secrets, *folder);
+    });
+    if (!current)
+        return;
+    for (FileChange &file : changes.files) {
+        const auto edited = std::ranges::find(current->files, file.path, &FileChange::path);
+        file.changes = edited == current->files.end() ? QList<Change>() : edited->changes;
+    }
+}
+
+/// Returns `work` with a plan that was deployed earlier. Jars that no longer exist are left out.
+ClusterWork workOfEarlierPlan(const ClusterPlan &plan, ClusterWork work, const Secrets &secrets)
+{
+    work.plan = plan;
+    work.secrets = secrets;
+    const auto isGone = [](const QString &jar) { return !QFileInfo::exists(jar); };
+    work.plan.deploymentSync.clientJars.removeIf(isGone);
+    for (DatabaseConnection &connection : work.plan.connections) {
+        if (isGone(connection.driverJar))
+            connection.driverJar.clear();
+    }
+    return work;
+}
+
+} // namespace
+
+ChangeReview::ChangeReview(ClusterWork work, const QStringList &replacedPasswords)
+    : m_work(std::move(work)),
+      m_previousSecrets(m_work.secrets),
+      m_sources(startsAsTheyAre(m_work)),
+      m_records(deploymentRecords(m_work.plan))
+{
+    m_work.isPreview = true;
+    for (const QString &name : replacedPasswords)
+        m_previousSecrets.insert(name, u"the-previous-password"_s);
+}
+
+void ChangeReview::selectNode(const QString &nodeId)
+{
+    m_sources.removeIf([&nodeId](const NodeStart &source) { return source.node.id != nodeId; });
+}
+
+void ChangeReview::selectNodesWithOwnFiles()
+{
+    const auto needsPack = [this](const NodeStart &source) { return source.path == m_work.source; };
+    if (!std::ranges::all_of(m_sources, needsPack))
+        m_sources.removeIf(needsPack);
+}
+
+Baseline ChangeReview::baseline(qsizetype index) const
+{
+    const auto &[node, path] = m_sources[index];
+    if (path == node.folderOnThisComputer())
+        return Baseline::Folder;
+    if (path == node.snapshot)
+        return Baseline::Snapshot;
+    return node.localFolder.isEmpty() && lastDeploymentOf(node) != nullptr
+               ? Baseline::LastDeployment
+               : Baseline::OriginalFiles;
+}
+
+Result<> ChangeReview::run(const std::function<NodeTask()> &newTask, const Progress &progress) const
+{
+    const auto newReviewTask = [&]() -> NodeTask {
+        return [this, task = newTask()](int index, const NodeChanges &changes,
+                                        const CancelCheck &isCancelled) {
+            return task(index, pendingPartOf(changes, index), isCancelled);
+        };
+    };
+    return forEachNode(m_work, m_sources, newReviewTask, progress);
+}
+
+/// Returns the newest record of a deployment that has changed `node`, or nullptr if there is none.
+const DeploymentRecord *ChangeReview::lastDeploymentOf(const NodePlan &node) const
+{
+    const auto found = std::ranges::find_if(m_records, [&](const DeploymentRecord &record) {
+        const NodePlan *deployed = record.plan.node(node.id);
+        return record.plan.product == m_work.plan.product && record.nodes.contains(node.id) &&
+               deployed != nullptr && deployed->ip == node.ip && deployed->home == node.home;
+    });
+    return found == m_records.end() ? nullptr : &*found;
+}
+
+NodeChanges ChangeReview::pendingPartOf(const NodeChanges &changes, qsizetype index) const
+{
+    const NodeStart &source = m_sources[index];
+    NodeChanges pending = changes;
+    if (baseline(index) == Baseline::LastDeployment) {
+        const ClusterWork previous =
+            workOfEarlierPlan(lastDeploymentOf(source.node)->plan, m_work, m_previousSecrets);
+        const Result<NodeChanges> deployed =
+            WorkChanges(previous).of({*previous.plan.node(source.node.id), source.path});
+        if (deployed) // Otherwise, all files count as pending.
+            pending.files = filesSince(deployed->files, changes.files);
+    } else if (baseline(index) == Baseline::Folder && !changes.files.isEmpty() &&
+               QFileInfo::exists(backupFolder(source.path))) {
+        describeEditsOfFolder(pending, source, m_work);
+    }
+    return pending;
+}
+
+} // namespace das

@@ -1,0 +1,303 @@
+#include "connections/connectiontests.h"
+#include "export/samplepackzip.h"
+#include "import/importhomes.h"
+#include "page/planpage.h"
+#include "review/plannedchanges.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/scriptedprobes.h"
+#include "support/simulateduser.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QLabel>
+#include <QProcess>
+#include <QRadioButton>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+namespace {
+
+using test::kBackgroundWorkTimeoutMs;
+using Files = QMap<QString, QByteArray>;
+
+const Secrets kWorkingPasswords{{kDatabasePasswordName, u"db-works"_s},
+                                {kSvnPasswordName, u"svn-works"_s}};
+const QString kAxis2File = u"/repository/conf/axis2/axis2.xml"_s;
+
+/// A window with the sample plan, whose seven installation folders are on this computer.
+class ClusterWindow {
+public:
+    ClusterWindow() : plan(test::samplePlanWithHomes(m_folder.path()))
+    {
+        plan.source = writeSamplePack(m_folder.path()).value();
+        // With a single analyzer, node.sh creates no symbolic links outside the temporary folder.
+        plan.nodes[3].roles = Role::Indexer;
+        plan.spark = {};
+        driver.session().start(plan, true);
+        driver.session().setSecrets(kWorkingPasswords);
+        driver.wizard().resize(1024, 700);
+    }
+
+    QString path(const QString &name) const { return m_folder.filePath(name); }
+    QString text(const QString &name) { return driver.find<QLabel>(name)->text(); }
+    const PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
+
+    /// Returns the product's files in all folders by "NODE/PATH".
+    Files productFiles() const
+    {
+        Files files = test::readFilesBelow(path(u"homes"_s));
+        files.removeIf([](Files::iterator file) { return file.key().contains("/das-setup"_L1); });
+        return files;
+    }
+
+    /// Opens the review, and stores the new contents of its files by "NODE/PATH".
+    void review()
+    {
+        QVERIFY(driver.wizard().goToStep(u"changes"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(changes().state() == PlannedChanges::State::Ready,
+                                  qPrintable(changes().error().text()), kBackgroundWorkTimeoutMs);
+        reviewed.clear();
+        for (const NodePreview &node : changes().preview().nodes) {
+            for (const FilePreview &file : node.files)
+                reviewed.insert(node.nodeId + u'/' + file.change.path, file.change.after);
+        }
+    }
+
+    void startDeployment()
+    {
+        QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(),
+                                  qPrintable(driver.reason() + text(u"writeDetail"_s)),
+                                  kBackgroundWorkTimeoutMs);
+        driver.next();
+        QTRY_VERIFY_WITH_TIMEOUT(!driver.wizard().isNavigationBlocked(), kBackgroundWorkTimeoutMs);
+    }
+
+    /// Reviews and deploys the plan, and verifies that exactly the reviewed files were written.
+    void deployAsReviewed(const QString &way)
+    {
+        review();
+        QVERIFY(!reviewed.isEmpty());
+        const Files before = productFiles();
+        QVERIFY(driver.wizard().goToStep(u"write"_s));
+        driver.click(way + u"TargetRadio"_s);
+        if (way == "bundles"_L1)
+            driver.fill(u"writeFolderEdit"_s, path(u"bundles"_s));
+        startDeployment();
+        if (way == "bundles"_L1)
+            installBundles();
+        Files written = productFiles();
+        written.removeIf([&before](Files::iterator file) { return before[file.key()] == *file; });
+        QCOMPARE(written.keys(), reviewed.keys());
+        // Files from snapshots have placeholders for their passwords in the review.
+        for (const auto &[name, content] : written.asKeyValueRange())
+            QVERIFY2(content == reviewed[name] ||
+                         !driver.session().plan().nodes[0].snapshot.isEmpty(),
+                     qPrintable(name));
+    }
+
+    /// Turns the folders into those of a cluster that was configured by hand, in which indexer2 has
+    /// another domain, and imports it.
+    void importCluster(bool usesSnapshots)
+    {
+        deployAsReviewed(u"homes"_s);
+        const QString axis2 = plan.node(u"indexer2")->home + kAxis2File;
+        QVERIFY_OK(writeFile(axis2, readFile(axis2)->replace(plan.cluster.domain.toUtf8(), "odd"),
+                             kPublicFileMode));
+        QVERIFY_OK(writeFile(path(u"snapshot.sh"_s),
+                             test::runCliCommand({u"snapshot-script"_s}).out, kPublicFileMode));
+        QStringList paths;
+        for (const NodePlan &node : std::as_const(plan.nodes)) {
+            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
+            paths.append(usesSnapshots ? path(node.id + u".snapshot"_s) : node.home);
+            if (usesSnapshots)
+                runShell(u"sh snapshot.sh homes/%1 >%1.snapshot"_s.arg(node.id));
+        }
+        const auto opened = openHomes(paths);
+        QVERIFY(opened);
+        ClusterPlan imported = importHomes(*opened).value().plan;
+        for (NodePlan &node : imported.nodes) // The import has to guess some of the roles.
+            node.roles = plan.node(node.id)->roles;
+        driver.session().start(imported, true);
+    }
+
+    void changeDatabaseHost()
+    {
+        driver.session().update({},
+                                [](ClusterPlan &edited) { edited.connection().host = u"db2"_s; });
+    }
+
+    void setSignInResult(ProbeStatus status)
+    {
+        ConnectionTests::of(driver.session()).setTaskFactory([status](const ProbeInput &) {
+            return QList{test::fakeProbeTask(kDatabaseProbeName, u"db"_s,
+                                             u"connections/main/host"_s,
+                                             {{u"Sign-in"_s, status, u"Access denied"_s}})};
+        });
+    }
+
+private:
+    void runShell(const QString &command) const
+    {
+        QProcess shell;
+        shell.setWorkingDirectory(m_folder.path());
+        shell.start(u"sh"_s, {u"-ec"_s, command});
+        QVERIFY(shell.waitForFinished(kBackgroundWorkTimeoutMs));
+        QVERIFY2(shell.exitCode() == 0,
+                 (shell.readAllStandardOutput() + shell.readAllStandardError()).constData());
+    }
+
+    void installBundles()
+    {
+        QCOMPARE(text(u"writeHeadline"_s), u"7 bundles created"_s);
+        for (const NodePlan &node : std::as_const(plan.nodes))
+            runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
+                     "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
+                         node.id));
+    }
+
+    QTemporaryDir m_folder;
+
+public:
+    ClusterPlan plan;
+    Files reviewed;
+    test::WizardDriver driver;
+};
+
+} // namespace
+
+/// Verifies that a deployment writes what the review has shown. tst_windowrollout does this for
+/// deployments over SSH.
+class TestReviewedFiles : public QObject {
+    Q_OBJECT
+
+    static void addWays()
+    {
+        QTest::addColumn<QString>("way");
+        QTest::newRow("folders") << u"homes"_s;
+        QTest::newRow("bundles") << u"bundles"_s;
+    }
+
+private slots:
+    void first_and_second_deployment_write_the_reviewed_files_data() { addWays(); }
+    void first_and_second_deployment_write_the_reviewed_files()
+    {
+        QFETCH(QString, way);
+        ClusterWindow window;
+        window.deployAsReviewed(way);
+        const qsizetype firstCount = window.reviewed.size();
+        window.review();
+        QCOMPARE(window.text(u"reviewHeadline"_s), u"No pending changes"_s);
+        window.driver.saveScreenshot(u"review-nothing"_s);
+
+        window.driver.session().setSecrets({}); // As after a restart of the program.
+        window.changeDatabaseHost();
+        window.review();
+        QVERIFY2(window.text(u"reviewValues"_s)
+                     .contains(window.plan.connection().host + u" → db2 (7 nodes)"_s),
+                 qPrintable(window.text(u"reviewValues"_s)));
+        window.driver.saveScreenshot(u"review-second"_s);
+        window.deployAsReviewed(way);
+        QCOMPARE_LT(window.reviewed.size(), firstCount);
+        QVERIFY(window.productFiles().values().join().contains("db-works"));
+    }
+
+    void imported_nodes_keep_their_passwords_data() { addWays(); }
+    void imported_nodes_keep_their_passwords()
+    {
+        QFETCH(QString, way);
+        ClusterWindow window;
+        window.importCluster(way == "bundles"_L1);
+        window.driver.session().setSecret(kDatabasePasswordName, u"db-mistyped"_s);
+        window.review();
+        window.driver.saveScreenshot(u"review-imported"_s);
+        window.deployAsReviewed(way);
+        QCOMPARE(window.reviewed.keys(), QStringList(u"indexer2"_s + kAxis2File));
+        QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
+    }
+
+    void review_lists_the_files_of_the_diff_command()
+    {
+        ClusterWindow window;
+        window.importCluster(false);
+        QVERIFY_OK(window.driver.session().save(window.path(u"imported.dasplan"_s)));
+        window.review();
+        const test::CliRun run =
+            test::runCliCommand({u"diff"_s, window.path(u"imported.dasplan"_s), u"--json"_s});
+        QStringList files;
+        for (const QJsonValueRef file : QJsonDocument::fromJson(run.out).array())
+            files.append(file.toObject()[u"node"].toString() + u'/' +
+                         file.toObject()[u"path"].toString());
+        QCOMPARE(files, QStringList(u"indexer2"_s + kAxis2File));
+        QCOMPARE(window.reviewed.keys(), files);
+
+        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        QVERIFY(window.driver.find<QRadioButton>(u"homesTargetRadio"_s)->isChecked());
+    }
+
+    void new_password_is_written_only_after_it_has_passed_a_test()
+    {
+        ClusterWindow window;
+        window.deployAsReviewed(u"homes"_s);
+        window.review();
+        window.setSignInResult(ProbeStatus::Failed);
+        window.driver.click(u"changePasswordButton"_s);
+        window.driver.fill(u"newPasswordEdit"_s, u"db-new"_s);
+        window.driver.click(u"useNewPasswordButton"_s);
+        QTRY_VERIFY(window.text(u"newPasswordState"_s).contains(u"Access denied"_s));
+        window.review();
+        QVERIFY(window.reviewed.isEmpty());
+        QVERIFY(window.text(u"reviewNotes"_s).contains(u"another MySQL password"_s));
+        window.driver.saveScreenshot(u"review-password-refused"_s);
+
+        window.setSignInResult(ProbeStatus::Passed);
+        window.driver.click(u"useNewPasswordButton"_s);
+        QTRY_VERIFY(!window.driver.find(u"passwordChange"_s)->isVisible());
+        window.deployAsReviewed(u"homes"_s);
+        const QByteArray contents = window.productFiles().values().join();
+        QVERIFY(contents.contains("db-new") && !contents.contains("db-works"));
+        QVERIFY(contents.contains("svn-works"));
+    }
+
+    void missing_folders_are_unpacked_below_the_chosen_parent()
+    {
+        ClusterWindow window;
+        window.driver.session().update({}, [](ClusterPlan &plan) {
+            for (NodePlan &node : plan.nodes)
+                node.home = u"/opt/on-the-host"_s;
+        });
+        QVERIFY(QDir(window.path(u"homes/indexer1"_s)).removeRecursively());
+        QVERIFY(window.driver.wizard().goToStep(u"write"_s));
+        window.driver.click(u"homesTargetRadio"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(window.driver.reason(), u"Choose the folders"_s,
+                                  kBackgroundWorkTimeoutMs);
+        window.driver.saveScreenshot(u"folders-none"_s);
+        window.driver.dialogs().path = window.path(u"homes"_s);
+        window.driver.click(u"chooseParentFolderButton"_s);
+        window.driver.dialogs().path = window.path(u"empty"_s);
+        QVERIFY(QDir().mkpath(window.driver.dialogs().path));
+        window.driver.click(u"chooseNodeFolderButton6"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(window.driver.isNextEnabled(), kBackgroundWorkTimeoutMs);
+        window.driver.saveScreenshot(u"folders-chosen"_s);
+        window.startDeployment();
+        QCOMPARE(window.text(u"writeHeadline"_s), u"Deployed to 7 nodes"_s);
+        window.driver.saveScreenshot(u"folders-done"_s);
+        for (const QString &folder : {u"homes/receiver1"_s, u"homes/indexer1"_s, u"empty"_s})
+            QVERIFY(readFile(window.path(folder) + kAxis2File)
+                        .value()
+                        .contains(window.plan.cluster.domain.toUtf8()));
+        QCOMPARE(window.driver.session().plan().nodes.last().home, u"/opt/on-the-host"_s);
+        window.review();
+        QVERIFY(window.reviewed.isEmpty());
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::TestReviewedFiles)
+#include "tst_reviewedfiles.moc"

@@ -1,0 +1,143 @@
+#include "review/passwordchange.h"
+
+#include "connections/connectionstatus.h"
+#include "plan/databases.h"
+#include "review/plannedchanges.h"
+#include "session/plansession.h"
+#include "widgets/controls.h"
+#include "widgets/fieldhelp.h"
+#include "widgets/passwordfield.h"
+#include "widgets/screenreader.h"
+#include "widgets/secondarylabel.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qreal kPasswordChangeWidthChars = 64;
+
+bool isPassedSignIn(const ProbeReport &report)
+{
+    return report.check == "sign-in"_L1 &&
+           (report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned);
+}
+
+} // namespace
+
+PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
+    : Popover(coveredWidget),
+      m_session(session),
+      m_serviceBox(new QComboBox),
+      m_passwordField(new PasswordField(session, kDatabasePasswordName, u"newPasswordEdit"_s)),
+      m_stateLabel(new SecondaryLabel),
+      m_testButton(newButton(tr("Test and use"), u"useNewPasswordButton"_s))
+{
+    setObjectName(u"passwordChange"_s);
+    m_serviceBox->setObjectName(u"newPasswordServiceBox"_s);
+    setHelp(*m_serviceBox, tr("The service whose password has changed."));
+    m_stateLabel->setObjectName(u"newPasswordState"_s);
+    m_stateLabel->setAlignment(Qt::AlignTop);
+    m_stateLabel->setMinimumHeight(Grid(this).lines(3));
+    auto *fields = newLayout<QFormLayout>();
+    fields->addRow(tr("Service"), m_serviceBox);
+    fields->addRow(tr("New password"), m_passwordField);
+    QPushButton *cancelButton = newButton(tr("Cancel"), u"cancelNewPasswordButton"_s);
+    auto *buttons = newLayout<QHBoxLayout>();
+    buttons->addStretch();
+    buttons->addWidget(cancelButton);
+    buttons->addWidget(m_testButton);
+    QVBoxLayout *layout = createTitledLayout(tr("Change password"));
+    layout->addLayout(fields);
+    layout->addWidget(m_stateLabel, 1);
+    layout->addLayout(buttons);
+    connect(m_serviceBox, &QComboBox::activated, this, [this] {
+        m_passwordField->setPasswordName(passwordName());
+        cancelTest();
+    });
+    connect(m_passwordField, &QLineEdit::textChanged, this, &PasswordChange::cancelTest);
+    connect(this, &Popover::closed, this, &PasswordChange::cancelTest);
+    connect(cancelButton, &QPushButton::clicked, this, &Popover::closeAndReturnFocus);
+    connect(m_testButton, &QPushButton::clicked, this, &PasswordChange::accept);
+    connect(&ConnectionTests::of(session), &ConnectionTests::changed, this,
+            &PasswordChange::showTestResult);
+}
+
+void PasswordChange::open(QWidget *anchor)
+{
+    const ClusterPlan &plan = m_session.plan();
+    QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
+    if (plan.deploymentSync.kind == SyncKind::Svn)
+        names.append(kSvnPasswordName);
+    m_serviceBox->clear();
+    for (const QString &name : std::as_const(names))
+        m_serviceBox->addItem(serviceTitlesForPasswords(plan, {name}), name);
+    m_passwordField->setPasswordName(passwordName());
+    cancelTest();
+    openAt(anchor, Grid(this).chars(kPasswordChangeWidthChars));
+    m_passwordField->setFocus();
+    m_passwordField->selectAll();
+}
+
+void PasswordChange::accept()
+{
+    if (!m_testButton->isEnabled())
+        return;
+    ConnectionTests &tests = ConnectionTests::of(m_session);
+    if (const QStringList missing = tests.missingPasswordNames(probeNames()); !missing.isEmpty())
+        return showState(tr("Enter the %1 password too. The test needs it.")
+                             .arg(serviceTitlesForPasswords(m_session.plan(), missing)));
+    tests.start(probeNames());
+    m_isTesting = true;
+    showState(tr("Testing the password..."));
+    showTestResult();
+}
+
+QString PasswordChange::passwordName() const
+{
+    return m_serviceBox->currentData().toString();
+}
+
+QStringList PasswordChange::probeNames() const
+{
+    return {passwordName() == kSvnPasswordName ? u"svn"_s : QString(kDatabaseProbeName)};
+}
+
+void PasswordChange::cancelTest()
+{
+    m_isTesting = false;
+    m_testButton->setEnabled(!m_passwordField->text().isEmpty());
+    m_stateLabel->setText(tr("Change the password on its server first. DAS Setup signs in with it, "
+                             "and the next deployment writes it to the nodes."));
+}
+
+void PasswordChange::showTestResult()
+{
+    const ConnectionTests &tests = ConnectionTests::of(m_session);
+    if (!m_isTesting || tests.counts(probeNames()).runningCount > 0)
+        return;
+    m_isTesting = false;
+    const QList<ProbeReport> reports = tests.reports(probeNames());
+    const auto failure = std::ranges::find(reports, ProbeStatus::Failed, &ProbeReport::status);
+    if (failure != reports.end())
+        return showState(
+            tr("The test failed, so the nodes keep their password. %1").arg(failure->summary));
+    if (std::ranges::none_of(reports, isPassedSignIn))
+        return showState(tr("This computer could not sign in, so the nodes keep their password."));
+    PlannedChanges::of(m_session).replacePassword(passwordName());
+    closeAndReturnFocus();
+}
+
+void PasswordChange::showState(const QString &text)
+{
+    m_stateLabel->setText(text);
+    growToFitContent();
+    announce(*m_stateLabel, text);
+}
+
+} // namespace das

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "widgets/popover.h"
+
+class QComboBox;
+class QLabel;
+class QPushButton;
+
+namespace das {
+
+class PasswordField;
+class PlanSession;
+
+/// Asks for a new password and tests it. Only a password with which this computer can sign in
+/// becomes a pending change of the nodes.
+class PasswordChange : public Popover {
+    Q_OBJECT
+
+public:
+    PasswordChange(PlanSession &session, QWidget *coveredWidget);
+
+    void open(QWidget *anchor);
+
+protected:
+    void accept() override;
+
+private:
+    QString passwordName() const;
+    QStringList probeNames() const;
+    void cancelTest();
+    void showTestResult();
+    void showState(const QString &text);
+
+    PlanSession &m_session;
+    QComboBox *m_serviceBox;
+    PasswordField *m_passwordField;
+    QLabel *m_stateLabel;
+    QPushButton *m_testButton;
+    bool m_isTesting = false;
+};
+
+} // namespace das
