@@ -4,8 +4,10 @@
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
+#include "cli/statusreport.h"
 #include "deploy/deployment.h"
 #include "export/ansible.h"
+#include "export/clientsteps.h"
 #include "probe/preparedatabases.h"
 #include "support/text.h"
 
@@ -28,8 +30,8 @@ bool isLeftAlone(const NodeProgress &node)
 /// Returns the untranslated word with which the node's line begins, such as "joined".
 QString stateWordOf(const NodeProgress &node)
 {
-    static const QStringList words{u"waiting"_s, u"reached"_s,  u"configured"_s, u"started"_s,
-                                   u"joined"_s,  u"restored"_s, u"removed"_s};
+    static const QStringList words{u"waiting"_s, u"reached"_s, u"configured"_s, u"starting"_s,
+                                   u"started"_s, u"joined"_s,  u"restored"_s,   u"removed"_s};
     if (node.hasFailed)
         return u"failed"_s;
     return isLeftAlone(node) ? u"skipped"_s : words[qsizetype(node.step)];
@@ -105,7 +107,25 @@ bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, Command
     return false;
 }
 
-void printResult(const DeploymentResult &result, CommandContext &context)
+/// Prints the nodes that have issues, the summary, and the addresses to open.
+void printDiagnosis(const ClusterDiagnosis &diagnosis, const ClusterWork &work,
+                    const CommandContext &context)
+{
+    context.print({});
+    for (const NodeDiagnosis &node : diagnosis.nodes) {
+        for (const QString &line :
+             node.issues.isEmpty() ? QStringList() : statusLinesOf(node, diagnosis.nodes.size()))
+            context.print(line);
+    }
+    context.print(diagnosis.summary());
+    context.print(Text::tr("Management console: %1").arg(consoleUrl(*work.profile, work.plan)));
+    if (const QString url = dashboardUrl(*work.profile, work.plan); !url.isEmpty())
+        context.print(Text::tr("Dashboards: %1").arg(url));
+    context.print(
+        Text::tr("To check that events arrive, run the command \"status\" with --event."));
+}
+
+void printResult(const DeploymentResult &result, const ClusterWork &work, CommandContext &context)
 {
     if (context.exitCode != ExitDone) // A question was declined, and the reason is printed.
         return;
@@ -118,6 +138,8 @@ void printResult(const DeploymentResult &result, CommandContext &context)
     }
     if (result.outcome != DeploymentResult::Outcome::Done)
         context.exitCode = ExitIssuesFound;
+    else if (!result.diagnosis.nodes.isEmpty())
+        printDiagnosis(result.diagnosis, work, context);
 }
 
 std::optional<ClusterWork> loadDeploymentWork(DeploymentKind kind, CommandContext &context)
@@ -165,7 +187,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
          .stopRequest = stopRequestOf(interruption, context)});
     if (!result)
         return context.reportError(result.error());
-    printResult(*result, context);
+    printResult(*result, *work, context);
 }
 
 /// Reports the first of `options` that was given, because it does not apply with `other`.

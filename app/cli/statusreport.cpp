@@ -3,18 +3,11 @@
 #include "cli/commandcontext.h"
 #include "support/text.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
 
 constexpr int kStatusColumnWidth = 13;
-
-bool hasIssue(const NodeDiagnosis &node, QLatin1StringView id)
-{
-    return std::ranges::any_of(node.issues, [id](const Issue &issue) { return issue.id == id; });
-}
 
 QString fullMessageOf(const Issue &issue)
 {
@@ -26,7 +19,7 @@ QStringList datedDetailsOf(const NodeDiagnosis &node)
 {
     QStringList details = node.details;
     if (node.state == ServerState::Unknown && node.observedAt.isValid() &&
-        !hasIssue(node, "node.unreachable"_L1))
+        !node.hasIssue("node.unreachable"_L1))
         details.append(
             Text::tr("the log ends at %1").arg(node.observedAt.toString(u"yyyy-MM-dd HH:mm:ss"_s)));
     return details;
@@ -51,23 +44,7 @@ QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
     return object;
 }
 
-} // namespace
-
-QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount)
-{
-    QStringList details = datedDetailsOf(node);
-    if (!node.members.isEmpty())
-        details.prepend(
-            Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
-    QString line = serverStateName(node.state).leftJustified(kStatusColumnWidth) + node.node;
-    if (!details.isEmpty())
-        line += u"  "_s + details.join(u", "_s);
-    QStringList lines{line};
-    for (const Issue &issue : node.issues)
-        lines += issueLinesOf(issue);
-    return lines;
-}
-
+/// Returns the indented lines that describe `issue`: its message, its evidence and its remedy.
 QStringList issueLinesOf(const Issue &issue)
 {
     const QString indent(kStatusColumnWidth, u' ');
@@ -82,6 +59,23 @@ QStringList issueLinesOf(const Issue &issue)
         if (!text.isEmpty())
             lines.append(indent + text);
     }
+    return lines;
+}
+
+} // namespace
+
+QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount)
+{
+    QStringList details = datedDetailsOf(node);
+    if (!node.members.isEmpty())
+        details.prepend(
+            Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
+    QString line = serverStateName(node.state).leftJustified(kStatusColumnWidth) + node.node;
+    if (!details.isEmpty())
+        line += u"  "_s + details.join(u", "_s);
+    QStringList lines{line};
+    for (const Issue &issue : node.issues)
+        lines += issueLinesOf(issue);
     return lines;
 }
 
@@ -101,13 +95,13 @@ QJsonObject statusObjectOf(const NodeDiagnosis &node)
 
 bool failsVerification(const NodeDiagnosis &node)
 {
-    return node.hasError() || hasIssue(node, "log.missing"_L1) || hasIssue(node, "log.empty"_L1) ||
-           hasIssue(node, "start.unfinished"_L1);
+    return node.hasError() || node.hasIssue("log.missing"_L1) || node.hasIssue("log.empty"_L1) ||
+           node.hasIssue("start.unfinished"_L1);
 }
 
 QString verifyLineOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
-    QString result = hasIssue(node, "log.cut"_L1) ? u"unknown"_s : u"ok"_s;
+    QString result = node.hasIssue("log.cut"_L1) ? u"unknown"_s : u"ok"_s;
     if (failsVerification(node))
         result = u"failed"_s;
     QString peers =

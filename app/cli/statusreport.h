@@ -11,8 +11,6 @@ namespace das {
 
 /// Returns the lines of `das-setup status` for one node: its state, and then its issues.
 QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount);
-/// Returns the indented lines that describe `issue`: its message, its evidence and its remedy.
-QStringList issueLinesOf(const Issue &issue);
 /// Returns the object of `das-setup status --json`.
 QJsonObject statusObjectOf(const NodeDiagnosis &node);
 

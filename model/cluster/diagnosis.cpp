@@ -169,6 +169,11 @@ bool NodeDiagnosis::hasError() const
     return std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end();
 }
 
+bool NodeDiagnosis::hasIssue(QLatin1StringView id) const
+{
+    return std::ranges::any_of(issues, [id](const Issue &issue) { return issue.id == id; });
+}
+
 const NodeDiagnosis *ClusterDiagnosis::find(const QString &node) const
 {
     const auto found = std::ranges::find(nodes, node, &NodeDiagnosis::node);

@@ -43,6 +43,7 @@ struct NodeDiagnosis {
     QList<Issue> issues = {};
 
     bool hasError() const;
+    bool hasIssue(QLatin1StringView id) const;
     /// Returns true if the server was seen running and has no error. Nothing else is shown as good.
     bool isWorking() const { return state == ServerState::Running && !hasError(); }
 };

@@ -5,6 +5,7 @@
 #include "pack/missingdrivers.h"
 #include "support/fileio.h"
 #include "support/text.h"
+#include "verify/clusterverdict.h"
 
 #include <QFileInfo>
 #include <QUuid>
@@ -309,13 +310,38 @@ Result<> checkResumedNodes(DeploymentRun &run)
     return {};
 }
 
-/// Marks the running nodes as joined if the logs show it.
+/// Inspects and diagnoses the cluster. A deployment that has changed nothing restarts no indexer.
+Result<> diagnoseCluster(DeploymentRun &run)
+{
+    if (run.isUndo())
+        return {};
+    const auto inspectAndDiagnose = [&run] {
+        if (!run.schedule.waves.isEmpty())
+            run.inspect(run.nodeIds());
+        run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
+    };
+    inspectAndDiagnose();
+    const auto hasDroppedOut = [](const NodeDiagnosis &node) {
+        return node.hasIssue(kDroppedIndexerIssue);
+    };
+    if (run.schedule.waves.isEmpty() ||
+        std::ranges::none_of(run.result.diagnosis.nodes, hasDroppedOut))
+        return {};
+    return rejoinDroppedIndexers(run, run.nodeIds()).map(inspectAndDiagnose);
+}
+
+/// Marks the running nodes as joined if the logs show it. Fails a node that does not run, or whose
+/// part of the index cannot be searched.
 Result<> checkCluster(DeploymentRun &run)
 {
     if (run.isUndo())
         return {};
-    if (!run.schedule.waves.isEmpty())
-        run.inspect(run.nodeIds());
+    for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
+        for (const Issue &issue : node.issues) {
+            if (issue.id == kDroppedIndexerIssue || issue.id == kUnownedShardsIssue)
+                run.fail(node.node, {issue.message, issue.fix.label});
+        }
+    }
     const QString first = run.nodeIds().value(0);
     const QSet<QString> members = nodesInClusterWith(first, run.work.plan, run.state);
     for (const QString &node : run.nodeIds()) {
@@ -369,8 +395,9 @@ using Phase = Result<> (*)(DeploymentRun &run);
 /// These phases change nothing. A check and a dry run end after them.
 constexpr std::array<Phase, 4> kReviewPhases{inspectNodes, scheduleChanges, checkHosts,
                                              reviewChanges};
-constexpr std::array<Phase, 6> kChangePhases{checkResumedNodes, createDatabases, runWaves,
-                                             checkCluster,      recordHistory,   renewSnapshots};
+constexpr std::array<Phase, 7> kChangePhases{checkResumedNodes, createDatabases, runWaves,
+                                             diagnoseCluster,   checkCluster,    recordHistory,
+                                             renewSnapshots};
 
 Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)
 {

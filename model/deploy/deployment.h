@@ -4,6 +4,7 @@
 /// Deploys a plan over SSH, or undoes the last deployment. The command line and the window both
 /// call deploy(). deployment.cpp lists its phases.
 
+#include "cluster/diagnosis.h"
 #include "deploy/nodeprogress.h"
 #include "remote/sshsession.h"
 #include "work/clusterwork.h"
@@ -72,6 +73,8 @@ struct DeploymentResult {
     Outcome outcome = Outcome::Done;
     QList<NodeProgress> nodes = {};
     QString warning = {}; ///< A problem that did not make the run fail.
+    /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
+    ClusterDiagnosis diagnosis = {};
 };
 
 /// Returns the path of ansible-playbook. Fails with installation advice if it is missing.

@@ -60,6 +60,12 @@ private:
 /// Returns the failure of a running node that has not joined `member`.
 NodeFailure notInClusterFailure(const QString &member);
 
+/// Restarts each running indexer that has dropped out of its group, one at a time. An indexer that
+/// is still out after two restarts fails, and keeps its files (facts: clustering, analytics
+/// groups). The logs of `witnesses` are evidence too. The function itself fails only if Ansible
+/// cannot be run.
+Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses);
+
 /// Runs the waves of the schedule, and checks the cluster between them. Stops at the first wave in
 /// which a node fails. The function itself fails only if Ansible cannot be run.
 Result<> runWaves(DeploymentRun &run);

@@ -12,6 +12,7 @@ enum class DeploymentStep : quint8 {
     Waiting,
     Reached,
     Configured,
+    Starting, ///< The first server has opened its cluster port, and the others may start.
     Started,
     Joined,
     Restored,

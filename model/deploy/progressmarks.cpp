@@ -17,6 +17,8 @@ QString completedStepText(DeploymentStep step)
         return Text::tr("Reached");
     case DeploymentStep::Configured:
         return Text::tr("Configured");
+    case DeploymentStep::Starting:
+        return Text::tr("Starting");
     case DeploymentStep::Started:
         return Text::tr("Started");
     case DeploymentStep::Joined:

@@ -30,6 +30,9 @@ struct RestartServer {
     /// installed.
     QString restoreTo = {};
 };
+/// Restarts an indexer that has dropped out of its group, without changing its files. No schedule
+/// contains this action; a deployment adds it when the diagnosis shows the need.
+struct RejoinIndexer {};
 /// Restores the backups after `restoreTo`, and leaves the server as it is.
 struct RestoreFiles {
     QString restoreTo;
@@ -41,7 +44,7 @@ struct RemoveNode {
 };
 
 using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
-                                RestoreFiles, RemoveNode>;
+                                RejoinIndexer, RestoreFiles, RemoveNode>;
 
 /// Returns the last backup that stays if `action` restores files, and otherwise an empty string.
 QString restoreTargetOf(const NodeAction &action);

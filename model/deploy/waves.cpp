@@ -1,6 +1,7 @@
 #include "deploy/deploymentrun.h"
 
 #include "support/text.h"
+#include "verify/clusterverdict.h"
 
 #include <algorithm>
 
@@ -36,7 +37,8 @@ struct DescribeAction {
             arguments += {u"--until"_s, u"cluster"_s};
         if (!action.indexId.isEmpty())
             arguments += {u"--index-id"_s, action.indexId};
-        return {arguments, Text::tr("starts"), DeploymentStep::Started, false,
+        return {arguments, Text::tr("starts"),
+                action.isFirstMember ? DeploymentStep::Starting : DeploymentStep::Started, false,
                 !action.isFirstMember};
     }
     ActionDetails operator()(const StopServer & /*action*/) const
@@ -54,6 +56,14 @@ struct DescribeAction {
         return {{u"restart"_s, u"--undo"_s, u"--to"_s, action.restoreTo},
                 Text::tr("restarts with its previous files"),
                 DeploymentStep::Restored,
+                false,
+                true};
+    }
+    ActionDetails operator()(const RejoinIndexer & /*action*/) const
+    {
+        return {{u"restart"_s},
+                Text::tr("restarts to join the other indexers"),
+                DeploymentStep::Reached,
                 false,
                 true};
     }
@@ -210,7 +220,7 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
             Text::tr("its folder is now %1: delete it once nobody needs it").arg(kept);
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
-    if (details.stepAfterwards == DeploymentStep::Started || details.startsServer)
+    if (details.stepAfterwards == DeploymentStep::Starting || details.startsServer)
         state.server = u"started"_s; // The next inspection identifies the process.
     if (std::holds_alternative<StopServer>(step.action) ||
         std::holds_alternative<RemoveNode>(step.action))
@@ -341,6 +351,23 @@ Result<> runWave(DeploymentRun &run, const Wave &wave)
                : Result<>();
 }
 
+/// Returns the first running indexer that has dropped out of its group, or an empty string. The
+/// logs of `witnesses` are read too, because a server that has just started has the newest view.
+QString findDroppedIndexer(DeploymentRun &run, const QStringList &witnesses)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&](const QString &node) {
+        return !witnesses.contains(node) &&
+               !run.work.plan.node(node)->roles.testFlag(Role::Indexer);
+    });
+    const ClusterState state{run.inspector.observe(nodes)};
+    for (const NodeDiagnosis &node : diagnose(*run.work.profile, run.work.plan, state).nodes) {
+        if (node.hasIssue(kDroppedIndexerIssue))
+            return node.node;
+    }
+    return {};
+}
+
 QStringList historyArguments(const DeploymentRun &run)
 {
     QStringList arguments{u"--finished"_s};
@@ -365,13 +392,44 @@ NodeFailure notInClusterFailure(const QString &member)
                      "started with older files")};
 }
 
+Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses)
+{
+    constexpr int kMaxRestarts = 2;
+    QHash<QString, int> restartCounts;
+    while (run.canContinue()) {
+        const QString indexer = findDroppedIndexer(run, witnesses);
+        if (indexer.isEmpty())
+            break;
+        if (++restartCounts[indexer] > kMaxRestarts) {
+            run.fail(indexer, {Text::tr("It is still not in the group of indexers after two "
+                                        "restarts, so searches may miss events"),
+                               Text::tr("Stop all nodes, then run the same command again")});
+            break;
+        }
+        const NodeStep step{indexer, RejoinIndexer{}};
+        const Result<QList<NodeOutput>> outputs = performWave(run, {step});
+        if (!outputs)
+            return tl::unexpected(outputs.error());
+        recordOutput(run, step, outputs->first());
+        if (!outputs->first().failure)
+            run.progressOf(indexer).message =
+                Text::tr("restarted, because it had dropped out of the group of indexers");
+    }
+    return {};
+}
+
 Result<> runWaves(DeploymentRun &run)
 {
     for (const Wave &wave : std::as_const(run.schedule.waves)) {
         if (!run.canContinue())
             break;
-        if (Result<> performed = runWave(run, wave); !performed)
-            return performed;
+        const Result<> performed = runWave(run, wave).and_then([&] {
+            return std::holds_alternative<RestartServer>(wave.first().action)
+                       ? rejoinDroppedIndexers(run, nodesOfWave(wave))
+                       : Result<>();
+        });
+        if (!performed)
+            return tl::unexpected(performed.error());
     }
     return {};
 }

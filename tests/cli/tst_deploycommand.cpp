@@ -57,6 +57,7 @@ class TestDeployCommand : public QObject {
     QTemporaryDir m_folder;
     test::StandInJava m_java;
     ClusterPlan m_plan;
+    qsizetype m_firstNodeStarts = 0;
 
     void createFile(const QString &name, const QByteArray &bytes) const
     {
@@ -90,6 +91,23 @@ class TestDeployCommand : public QObject {
         QVERIFY(QFile::remove(m_folder.filePath(u"lost"_s)));
         QVERIFY2(lost.exitCode == ExitIssuesFound && lost.out.contains("failed      receiver2  "),
                  (lost.out + lost.err).constData());
+    }
+
+    /// Makes the next `count` starts of receiver1 show a fault of StandInJava.
+    void setFaultCount(const QString &fault, int count) const
+    {
+        QVERIFY_OK(writeFile(m_plan.nodes[0].home + u'/' + fault, QByteArray::number(count),
+                             kPublicFileMode));
+    }
+
+    /// Deploys another database user, and counts the starts of receiver1 in m_firstNodeStarts.
+    test::CliRun deployUser(const QString &user)
+    {
+        const qsizetype before = m_java.startedServerFolders().count(m_plan.nodes[0].home);
+        m_plan.connection().user = user;
+        const test::CliRun result = run(u"deploy"_s);
+        m_firstNodeStarts = m_java.startedServerFolders().count(m_plan.nodes[0].home) - before;
+        return result;
     }
 
 private slots:
@@ -208,6 +226,9 @@ private slots:
         const test::CliRun done = run(u"deploy"_s);
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
         QCOMPARE(done.out.count("joined  "), 2);
+        QVERIFY2(done.out.contains("Both nodes are running.") &&
+                     done.out.contains("Dashboards: https://"),
+                 done.out.constData());
         QCOMPARE(m_java.startedServerFolders().size(), 2);
     }
 
@@ -255,6 +276,56 @@ private slots:
         }
         QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
         QCOMPARE(m_java.runningServerCount(), 0);
+    }
+
+    void cluster_can_be_deployed_again_after_the_last_undo()
+    {
+        m_java.setFault(u"refused"_s, {});
+        const test::CliRun done = deployUser(u"first"_s);
+        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
+    }
+
+    void indexer_that_drops_out_is_restarted()
+    {
+        setFaultCount(u"dropouts"_s, 1);
+        const test::CliRun done = deployUser(u"fourth"_s);
+        QVERIFY2(done.exitCode == ExitDone && done.out.contains("dropped out of the group"),
+                 (done.out + done.err).constData());
+        QCOMPARE(m_firstNodeStarts, 2);
+    }
+
+    void indexer_that_stays_out_is_reported_and_keeps_its_new_files()
+    {
+        setFaultCount(u"dropouts"_s, 9);
+        const test::CliRun failed = deployUser(u"fifth"_s);
+        QVERIFY2(failed.exitCode == ExitIssuesFound &&
+                     failed.out.contains("failed      receiver1  It is still not in the group"),
+                 (failed.out + failed.err).constData());
+        QCOMPARE(m_firstNodeStarts, 3);
+        QVERIFY(hasUser(0, "fifth"));
+    }
+
+    void resumed_deployment_restarts_the_indexer_again()
+    {
+        setFaultCount(u"dropouts"_s, 0);
+        const test::CliRun done = deployUser(u"fifth"_s);
+        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
+        QCOMPARE(m_firstNodeStarts, 1);
+    }
+
+    void start_that_the_cluster_blocks_keeps_its_new_files()
+    {
+        setFaultCount(u"leaderless-starts"_s, 1);
+        const QByteArray settings = readFile(m_folder.filePath(u"settings.yml"_s)).value();
+        createFile(u"settings.yml"_s,
+                   QByteArray(settings).replace("das_timeout: 60", "das_timeout: 30"));
+        const test::CliRun failed = deployUser(u"sixth"_s);
+        createFile(u"settings.yml"_s, settings);
+        QVERIFY2(failed.exitCode == ExitIssuesFound &&
+                     failed.out.contains("stop all nodes, then start them"),
+                 (failed.out + failed.err).constData());
+        QCOMPARE(m_firstNodeStarts, 1);
+        QVERIFY(hasUser(0, "sixth"));
     }
 };
 

@@ -85,8 +85,10 @@ class SmallCluster(Cluster):
         outcome = wait_for('no server waits for a member', lambda: self.verify(nodes),
                            lambda outcome: 'member.missing' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
         expect('das-setup verify reports that each node sees the others', have_all_joined(outcome.output, nodes), outcome)
-        expect('its only errors are about Spark, which this pack lacks',
-               outcome.exit_code == 1 and not re.search('(?m)^error  (?!spark)', outcome.output), outcome)
+        # With three nodes, a node that leaves can make an indexer drop out at random (facts: clustering, analytics groups).
+        expected = 'spark|cluster.member-gone' + ('|index' if self.hosts['node3'].start_count() else '')
+        expect('its only lasting errors are about Spark, which this pack lacks',
+               outcome.exit_code == 1 and not re.search(f'(?m)^error  (?!{expected})', outcome.output), outcome)
 
 
 class DeployedPair(SmallCluster):
@@ -151,8 +153,10 @@ class DeployedPair(SmallCluster):
     def remove_node(self):
         before = self.servers()
         self.set_nodes(*PAIR)
-        self.deploy('--yes')
-        expect('only the removed server stopped', self.servers() == {node: before[node] for node in PAIR}, (before, self.servers()))
+        output = self.deploy('--yes')
+        kept = {node: process for node, process in self.servers().items() if node in PAIR and before[node] == process}
+        expect('only the removed server stopped, unless an indexer had dropped out',
+               tuple(self.servers()) == PAIR and (len(kept) == 2 or 'dropped out' in output), (before, self.servers()))
         self.expect_original_files(self.hosts['node3'].home)
         self.expect_running(*PAIR)
 

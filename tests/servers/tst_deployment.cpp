@@ -155,7 +155,7 @@ private slots:
         QVERIFY_OK(result);
         QCOMPARE(result->outcome, DeploymentResult::Outcome::Stopped);
         QVERIFY(std::ranges::none_of(result->nodes, &NodeProgress::isBusy));
-        QCOMPARE(result->nodes.first().step, DeploymentStep::Started);
+        QCOMPARE(result->nodes.first().step, DeploymentStep::Starting);
         QCOMPARE(result->nodes.last().step, DeploymentStep::Configured);
         QCOMPARE(m_cluster.java.runningServerCount(), 1);
     }

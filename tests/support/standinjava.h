@@ -34,6 +34,10 @@ public:
     /// - "alone": The server forms a separate cluster.
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
+    ///
+    /// Two more faults apply to as many starts as a file in the installation folder states:
+    /// - "dropouts": The indexer starts, but is not a member of its group.
+    /// - "leaderless-starts": The start waits forever for the leader of a group.
     void setFault(const QString &faultName, const QString &home) const;
 
 private:

@@ -71,6 +71,26 @@ def log_on_other_members(text):
             log('/proc/%s/root%s' % (pid, other), WKA, text) # The other server may use another mount namespace.
 
 
+def count_down(home, name):
+    """Returns whether a fault that holds a number applies to this start, and lowers that number."""
+    path = os.path.join(home, name)
+    if not os.path.exists(path):
+        return False
+    with open(path, 'r+', encoding='utf-8') as counter:
+        remaining = int(counter.read())
+        counter.seek(0)
+        counter.write('%d\n' % max(remaining - 1, 0))
+    return remaining > 0
+
+
+def log_shards(home, own_address):
+    """Logs one shard that belongs to this indexer. The file "dropouts" holds the number of starts after which it is not in its group."""
+    indexer = 'org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator'
+    member = 'null' if count_down(home, 'dropouts') else 'Member [%s]:%s this' % tuple(own_address.split(':'))
+    log(home, indexer, 'My Analytics Node ID: %s' % own_address)
+    log(home, indexer, 'Indexing Initialized: CLUSTERED {0={%s=%s}} | Current Node Indexing: Yes' % (own_address, member))
+
+
 def log_roles(home, properties, is_first):
     """Logs the messages for the roles that the start command does not disable (facts: logs, roles)."""
     log(home, 'org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl', 'Current Node Data Purging: Yes')
@@ -122,6 +142,15 @@ def serve(properties):
         log_on_other_members('Member joined [%d]: /%s' % (os.getpid(), own_address))
         log(home, 'org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent',
             'Cluster initialization completed')
+    if count_down(home, 'leaderless-starts'):
+        log(home, 'org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl',
+            'Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This member = Member this')
+        with open(member_file, 'w', encoding='utf-8') as target:
+            target.write(home)
+        signal.alarm(1800)
+        signal.pause()
+    if os.path.exists(os.path.join(home, 'dropouts')):
+        log_shards(home, own_address)
     log_roles(home, properties, is_first=not os.listdir(MEMBERS))
     record_event('+' + home)
     with open(member_file, 'w', encoding='utf-8') as target:

@@ -419,7 +419,7 @@ DeployMessage RolloutTarget::putBack() const
 DeployMessage RolloutTarget::stopped() const
 {
     return {u"hint"_s,
-            tr("Stopped: %n nodes are running", nullptr, countAt(DeploymentStep::Started)),
+            tr("Stopped: %n nodes are running", nullptr, countAt(DeploymentStep::Starting)),
             tr("They keep running. You can resume the deployment at any time."), afterwards()};
 }
 
