@@ -267,7 +267,8 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
         QString note = Text::tr(row.note);
         if (text.contains("{tcp:"_L1))
             note += u' ' + Text::tr("Keep all addresses in one pair of braces. With two pairs, "
-                                    "every event counts twice.");
+                                    "every event counts twice. Send events only to receivers: "
+                                    "other nodes acknowledge them too, but discard them.");
         steps.append({RunbookTopic::Clients, Text::tr(row.title), note, {}, text});
     }
     steps.removeIf([](const RunbookStep &step) { return step.text.isEmpty(); });

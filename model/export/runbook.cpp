@@ -298,7 +298,7 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
            u"\nFor clients and load balancers, see `clients.md`.\n"_s;
 }
 
-/// How the logs of the nodes are named to `das-setup verify`, below names of their own.
+/// Returns the options of `das-setup status` for logs that were copied as NODE.log.
 QString logOptions(const ClusterPlan &plan)
 {
     QString options;
@@ -313,8 +313,9 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString text =
         u"\n## 6. Check the logs\n\n"
-        "`das-setup verify` does this for you. For logs that you copied from other hosts:\n\n"
-        "```sh\ndas-setup verify PLAN%1\n```\n\n"
+        "`das-setup status` asks the nodes, and does this for you. For logs that you copied from "
+        "other hosts:\n\n"
+        "```sh\ndas-setup status PLAN%1\n```\n\n"
         "To check them yourself, open `%2` on each node. Start at its last "
         "`Starting WSO2 Carbon...`. These lines are good:\n\n"
         "| line | where | means |\n| --- | --- | --- |\n"
