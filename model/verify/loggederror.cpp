@@ -162,7 +162,7 @@ Issue issueOf(const LoggedError &error, const RunTimes &times)
     }
     if (issue.severity == Severity::Error && !isContinuing(error, times)) {
         issue.severity = Severity::Warning;
-        if (error.known != nullptr)
+        if (error.kind() != ErrorKind::Sporadic)
             issue.message = Text::tr("Earlier: %1").arg(issue.message);
     }
     return issue;

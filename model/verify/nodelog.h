@@ -28,11 +28,12 @@ private:
     LogFacts m_facts;
 };
 
-/// The files of a log, oldest first: `current` and those beside it that the product renamed at
-/// midnight, `wso2carbon.log.YYYY-MM-DD` (facts: logs, file). Empty if there is none.
+/// Returns the existing files of a log, oldest first: those that the product has renamed to
+/// `wso2carbon.log.YYYY-MM-DD` at midnight, and then `current` (facts: logs, file).
 QStringList logFilesOf(const QString &current);
 
-/// The log in the node's home; empty if the plan gives it no home (facts: logs, file).
+/// Returns the path of the node's log on this computer, or an empty string if the plan gives the
+/// node no installation folder.
 QString homeLogOf(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the facts of the server's last run from `files`, which are ordered oldest first. Files
