@@ -2,6 +2,10 @@
 
 #include "support/text.h"
 
+#include <QNetworkInterface>
+
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -13,6 +17,15 @@ tl::unexpected<Error> failOnNode(const NodeFailure &failure)
 }
 
 } // namespace
+
+bool haveNodesLocalAddresses(const ClusterPlan &plan)
+{
+    const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
+    return std::ranges::all_of(plan.nodes, [&localAddresses](const NodePlan &node) {
+        const QHostAddress address(node.ip);
+        return address.isLoopback() || localAddresses.contains(address);
+    });
+}
 
 Result<> controlServer(const ClusterWork &work, MonitorOptions options, const QString &node,
                        NodeControl command)

@@ -142,6 +142,14 @@ private slots:
         QVERIFY(nodes.takeWasContacted());
     }
 
+    void local_copies_of_remote_nodes_are_not_taken_for_the_nodes()
+    {
+        ClusterPlan plan = m_plan;
+        plan.nodes[0].ip = u"203.0.113.9"_s;
+        Page page(plan);
+        QCOMPARE(page.headline(), u"The nodes are not checked"_s);
+    }
+
     void declined_host_key_leaves_the_node_unreachable()
     {
         const test::FakeNodes nodes;

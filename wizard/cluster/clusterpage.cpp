@@ -140,6 +140,7 @@ void ClusterPage::addHeaderButtons()
         headerButtonLayout()->addWidget(button, 0, Qt::AlignBottom);
     connect(m_sendEvent, &QPushButton::clicked, this, [this] {
         m_view->selectCard({});
+        m_view->setFocus(); // The button is disabled until the test has ended.
         m_cluster->sendTestEvent();
     });
     connect(m_openDashboard, &QPushButton::clicked, this, [this] {

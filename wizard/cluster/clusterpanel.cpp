@@ -77,7 +77,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     : m_session(session),
       m_cluster(cluster),
       m_title(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
-      m_showLog(newButton(tr("Show &log"), u"showLogButton"_s)),
+      m_showLog(newButton({}, u"showLogButton"_s)),
       m_control(newButton({}, u"controlServerButton"_s)),
       m_copySettings(
           newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
@@ -122,7 +122,9 @@ void ClusterPanel::showNode(const QString &node)
                                                                      : NodeControl::Start);
     m_control->setText(m_offeredCommand == NodeControl::Start ? tr("&Start") : tr("Re&start..."));
     m_control->setEnabled(hasAnswered && !m_cluster.runningCommands().contains(node));
-    m_showLog->setEnabled(hasAnswered && !m_cluster.isReadingLog());
+    // The button stays enabled while the log is read, so that it keeps the focus.
+    m_showLog->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
+    m_showLog->setEnabled(hasAnswered);
 }
 
 void ClusterPanel::showCluster()

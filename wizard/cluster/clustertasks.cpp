@@ -1,5 +1,6 @@
 #include "cluster/clustertasks.h"
 
+#include "cluster/nodecontrol.h"
 #include "page/planpage.h"
 #include "review/changesjob.h"
 #include "session/deploymentstate.h"
@@ -72,7 +73,11 @@ void ClusterTasks::forgetPasswords()
 
 bool ClusterTasks::areNodesLocal() const
 {
-    return areNodesOnThisComputer(m_session.plan(), DeploymentState::of(m_session).access());
+    // The folder of a node with the address of another host is only a copy. Its state says nothing
+    // about the node, and its server must not be started here.
+    const ClusterPlan &plan = m_session.plan();
+    return haveNodesLocalAddresses(plan) &&
+           areNodesOnThisComputer(plan, DeploymentState::of(m_session).access());
 }
 
 Dialogs &ClusterTasks::dialogs() const

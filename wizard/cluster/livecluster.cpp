@@ -42,12 +42,12 @@ bool LiveCluster::canConnect() const
         return !node.id.isEmpty() && !node.ip.isEmpty() && !node.home.isEmpty();
     };
     // An invalid address or folder must never reach ssh or a shell.
-    const auto isNodeError = [](const Issue &issue) { return issue.severity == Severity::Error; };
+    const auto isError = [](const Issue &issue) { return issue.severity == Severity::Error; };
     return !m_plan.nodes.isEmpty() && std::ranges::all_of(m_plan.nodes, isComplete) &&
            m_session.profile() != nullptr &&
            std::ranges::none_of(m_session.issuesForSettings({u"nodes/*/id"_s, u"nodes/*/ip"_s,
                                                              u"nodes/*/home"_s, u"ssh"_s}),
-                                isNodeError);
+                                isError);
 }
 
 void LiveCluster::setWatched(bool isWatched)
@@ -93,7 +93,8 @@ void LiveCluster::control(const QString &node, NodeControl command)
 
 void LiveCluster::readLog(const QString &node)
 {
-    m_isReadingLog = true;
+    if (std::exchange(m_isReadingLog, true))
+        return;
     const auto finish = [this, node](const Result<QString> &log) {
         m_isReadingLog = false;
         emit changed();
