@@ -3,6 +3,7 @@
 #include "deploy/deploypage.h"
 #include "deploy/rolloutmarker.h"
 #include "deploy/rolloutmodel.h"
+#include "diagram/diagramview.h"
 #include "review/plannedchanges.h"
 #include "session/deploymentstate.h"
 #include "support/clirun.h"
@@ -309,6 +310,11 @@ private slots:
         QVERIFY(sample.page()->blocksNavigation());
         QTRY_VERIFY(sample.driver.find(u"stopWritingButton"_s)->isVisible());
         sample.driver.saveScreenshot(u"rollout-progress"_s);
+        const auto *drawing = sample.driver.find<DiagramView>(u"rolloutView"_s);
+        QVERIFY(drawing->isVisible());
+        QCOMPARE(drawing->card(u"node:receiver1"_s).label, u"receiver1, Joined"_s);
+        QCOMPARE(drawing->card(u"node:analyzer1"_s).label, u"analyzer1, In progress"_s);
+        QCOMPARE(drawing->card(u"node:indexer1"_s).label, u"indexer1, Configured"_s);
         QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
         QCOMPARE(sample.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
@@ -317,6 +323,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Stopped: 4 nodes are running"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from indexer1"_s);
+        QVERIFY(sample.driver.find(u"rolloutTable"_s)->isVisible());
     }
 
     void next_start_reports_an_interrupted_deployment()

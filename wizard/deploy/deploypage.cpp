@@ -8,6 +8,7 @@
 #include "deploy/deploytargets.h"
 #include "deploy/homestarget.h"
 #include "deploy/rollouttarget.h"
+#include "diagram/diagramview.h"
 #include "look/grid.h"
 #include "product/jarbutton.h"
 #include "review/plannedchanges.h"
@@ -155,6 +156,7 @@ void DeployPage::hideEvent(QHideEvent *event)
     PlanPage::hideEvent(event);
     if (!event->spontaneous() && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0); // The page always opens on the Deploy tab.
+        setDrawingShown(false);
         m_passwords->hideAll();
     }
 }
@@ -197,6 +199,7 @@ void DeployPage::addTargets()
     for (DeployTarget *target :
          std::initializer_list<DeployTarget *>{m_rollout, m_homes, m_bundles, m_backups})
         addTarget(target);
+    m_tables->addWidget(m_rollout->drawing());
     connect(m_ways, &DeployTargets::chosen, this, &DeployPage::chooseAnew);
     connect(m_backups, &BackupsTarget::rolloutRestoreRequested, this,
             [this](const ClusterPlan &deployed) {
@@ -240,12 +243,20 @@ void DeployPage::choose(DeployTarget *target)
         m_ways->setChosen(target);
     }
     m_ways->setVisible(!isBackups);
-    m_tables->setCurrentIndex(index);
     m_fields->setCurrentIndex(index);
     for (int i = 0; i < m_fields->count(); ++i) // The stack is only as tall as its current widget.
         m_fields->widget(i)->setSizePolicy(
             QSizePolicy::Preferred, i == index ? QSizePolicy::Preferred : QSizePolicy::Ignored);
-    m_fields->setVisible(target->fields() != nullptr);
+    setDrawingShown(false);
+}
+
+/// Shows the drawing of a deployment over SSH in place of the fields and the table, or those again.
+void DeployPage::setDrawingShown(bool isShown)
+{
+    QWidget *drawing = m_rollout->drawing();
+    m_tables->setCurrentWidget(isShown ? drawing : m_target->table());
+    m_fields->setVisible(!isShown && m_target->fields() != nullptr);
+    m_passwords->setVisible(!isShown);
 }
 
 void DeployPage::chooseAnew(DeployTarget *target)
@@ -318,6 +329,7 @@ void DeployPage::forget()
         return;
     m_phase = DeployPhase::Ready;
     m_delivery.reset();
+    setDrawingShown(false);
 }
 
 void DeployPage::begin()
@@ -333,6 +345,7 @@ void DeployPage::start()
     m_phase = DeployPhase::Writing;
     m_done = 0;
     m_progressDelay.start();
+    setDrawingShown(m_target == m_rollout);
     refresh();
     m_target->start();
 }
@@ -354,6 +367,8 @@ void DeployPage::finish(DeployPhase end, const DeployMessage &message)
 {
     m_progressDelay.stop();
     m_phase = end;
+    if (end != DeployPhase::Written)
+        setDrawingShown(false); // The table has the causes and the order of the next steps.
     m_delivery.reset();
     if (end == DeployPhase::Written)
         m_delivery = {tr("%1, today %2")

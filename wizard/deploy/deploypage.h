@@ -51,6 +51,7 @@ private:
     void choose(DeployTarget *target);
     void chooseAnew(DeployTarget *target);
     void followChanges();
+    void setDrawingShown(bool isShown);
     void refresh();
     void showReady();
     void forget();

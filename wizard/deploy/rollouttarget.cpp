@@ -1,11 +1,14 @@
 #include "deploy/rollouttarget.h"
 
 #include "deploy/nodecheckrun.h"
+#include "deploy/progressmarks.h"
 #include "deploy/rolloutmodel.h"
+#include "diagram/diagramview.h"
 #include "export/ansible.h"
 #include "probe/preparedatabases.h"
 #include "review/changesjob.h"
 #include "review/plannedchanges.h"
+#include "topology/topologylayout.h"
 #include "widgets/plantable.h"
 
 #include <QtConcurrent>
@@ -54,8 +57,10 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
       m_hostCheck(new NodeCheckRun(this)),
       m_fields(new RolloutFields(session)),
       m_table(newReadOnlyTable(m_model, u"rolloutTable"_s, tr("Nodes"), {6, 14, 9, 9, 9, 9, 20},
-                               RolloutModel::TextColumn))
+                               RolloutModel::TextColumn)),
+      m_drawing(new DiagramView)
 {
+    m_drawing->setObjectName(u"rolloutView"_s);
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
     connect(m_fields, &RolloutFields::passwordEdited, this, &DeployTarget::changed);
@@ -251,6 +256,8 @@ DeploymentOptions RolloutTarget::takeOptions()
 
 void RolloutTarget::start()
 {
+    m_drawing->setDiagram(
+        layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
     m_fields->setEnabled(false);
     m_underWay.begin(session().filePath());
     ClusterWork work = m_kind == DeploymentKind::Undo ? workOf(session()) : changes().bundleWork();
@@ -319,6 +326,8 @@ int RolloutTarget::count() const
 void RolloutTarget::show(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
+    m_drawing->setDiagram(
+        layoutTopology(plan(), session().profile(), progressTopologyState(plan(), nodes)));
     emit progressed(countAt(m_kind == DeploymentKind::Undo ? DeploymentStep::Restored
                                                            : DeploymentStep::Joined));
 }

@@ -10,6 +10,7 @@
 
 namespace das {
 
+class DiagramView;
 class NodeCheckRun;
 class RolloutModel;
 
@@ -26,6 +27,9 @@ public:
 
     /// Puts back the nodes of that plan, which was deployed before, once the user agrees.
     void putBack(const ClusterPlan &plan);
+
+    /// Returns the drawing that shows the progress of the nodes. The page owns the widget.
+    DiagramView *drawing() const { return m_drawing; }
 
     RolloutFields *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
@@ -74,6 +78,7 @@ private:
     NodeCheckRun *m_hostCheck;
     RolloutFields *m_fields;
     PlanTable *m_table;
+    DiagramView *m_drawing;
     std::optional<ClusterPlan> m_toPutBack;         ///< none: that of the session
     DeploymentKind m_kind = DeploymentKind::Deploy; ///< of the next run, or of the present one
     bool m_canPutBack = false;                      ///< a run from here has written something
