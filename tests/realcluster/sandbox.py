@@ -1,5 +1,7 @@
 """The scenario of `das-setup sandbox`, which starts its own database server, Subversion server and nodes on this computer."""
+import json
 import os
+import signal
 import subprocess
 from pathlib import Path
 
@@ -8,18 +10,22 @@ from hosts import read_log
 
 
 class Sandbox:
-    STEPS = ('start_nodes', 'kill_program')
+    STEPS = ('start_nodes', 'kill_program', 'interrupt_second_start')
     NEEDS_EVENTS = False
 
     def __init__(self, program, store, pack, folder):
         subprocess.run(['ip', 'link', 'set', 'lo', 'up'], check=True)
         self.folder = folder / 'sandbox'
         self.output = folder / 'das-setup.log'
-        environment = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(folder),
-                       'JAVA_HOME': str(store.java), 'XDG_DATA_HOME': str(store.folder)}
+        self.program, self.pack = program, pack
+        self.environment = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(folder),
+                            'JAVA_HOME': str(store.java), 'XDG_DATA_HOME': str(store.folder)}
+        self.process = self.start_program()
+
+    def start_program(self):
         with self.output.open('w') as output:
-            self.process = subprocess.Popen([program, 'sandbox', self.folder, '--pack', pack], env=environment,
-                                            stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT)
+            return subprocess.Popen([self.program, 'sandbox', self.folder, '--pack', self.pack], env=self.environment,
+                                    stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT)
 
     def processes(self):
         """Returns the command lines of the processes that mention the folder of the sandbox."""
@@ -34,8 +40,19 @@ class Sandbox:
         expect('das-setup reports that the nodes have started', 'The nodes have started' in self.output.read_text(), self.output.read_text())
         expect_eventually('node1 sees node2', lambda: self.log('node1'), lambda log: 'Member joined' in log)
         expect_eventually('node2 has started', lambda: self.log('node2'), lambda log: 'WSO2 Carbon started in' in log)
+        status = subprocess.run([self.program, 'status', self.folder / 'sandbox.dasplan', '--json'], env=self.environment,
+                                check=False, text=True, capture_output=True).stdout
+        expect('das-setup status reports two running nodes', [node['state'] for node in json.loads(status)] == ['running'] * 2, status)
 
     def kill_program(self):
         self.process.kill()
         self.process.wait()
         expect_eventually('all servers end after das-setup was killed', self.processes, lambda processes: not processes)
+
+    def interrupt_second_start(self):
+        self.process = self.start_program()
+        wait_for('the server of node1 is starting, or das-setup has ended',
+                 lambda: self.process.poll() is not None or any('/bin/java' in line for line in self.processes()))
+        self.process.send_signal(signal.SIGINT)
+        expect('das-setup ends without an error', self.process.wait() == 0, self.output.read_text())
+        expect_eventually('no server is left', self.processes, lambda processes: not processes)
