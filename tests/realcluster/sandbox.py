@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 
 from checks import expect, expect_eventually, wait_for
-from hosts import read_log
+from hosts import JAVA_OPTIONS, read_log
 
 
 class Sandbox:
@@ -19,7 +19,7 @@ class Sandbox:
         self.output = folder / 'das-setup.log'
         self.program, self.pack = program, pack
         self.environment = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(folder),
-                            'JAVA_HOME': str(store.java), 'XDG_DATA_HOME': str(store.folder)}
+                            'JAVA_HOME': str(store.java), 'JAVA_OPTS': JAVA_OPTIONS, 'XDG_DATA_HOME': str(store.folder)}
         self.process = self.start_program()
 
     def start_program(self):
