@@ -67,9 +67,10 @@ NEWEST
 }
 
 # Prints the ports on which the process listens, in hexadecimal. Prints nothing if its open files cannot be read.
+# The exit code of ls is ignored, because ls also fails when the server closes a file during the listing.
 print_open_ports() { # PROCESS
     # shellcheck disable=SC2012 # Not every find has -lname.
-    { ls -l "/proc/$1/fd" && cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6"; } 2>/dev/null | awk '
+    { ls -l "/proc/$1/fd"; cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6"; } 2>/dev/null | awk '
         / -> / { is_readable = 1; own[$NF] }
         $4 == "0A" && ("socket:[" $10 "]") in own { sub(".*:", "", $2); ports = ports " " $2 }
         END { if (is_readable) print "ports=" ports }'
