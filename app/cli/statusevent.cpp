@@ -43,8 +43,8 @@ bool confirmTestStream(const QString &question, const CommandContext &context)
         return false;
     }
     if (context.isAtTerminal())
-        context.printMessage(
-            Text::tr("Waiting for the servers to deploy the test stream. This can take a minute"));
+        context.printMessage(Text::tr("Waiting for the servers to deploy the test stream, and "
+                                      "later to remove it. Each can take a minute"));
     return true;
 }
 

@@ -56,8 +56,9 @@ TestEventResult TestEventRun::run()
     const QStringList signedIn = signInAtReceivers();
     TestStream stream(m_monitor, runningNodesWith(Role::Receiver), m_options, m_log);
     if (!signedIn.isEmpty() && !m_log.isCancelled() && stream.mayDeploy()) {
-        for (const QString &receiver : stream.deploy()) {
-            if (signedIn.contains(receiver) && !m_log.isCancelled())
+        const bool isDeployed = stream.deploy();
+        for (const QString &receiver : signedIn) {
+            if (isDeployed && !m_log.isCancelled())
                 followEvent(receiver);
         }
         stream.cleanUp();

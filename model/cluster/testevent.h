@@ -26,7 +26,8 @@ struct TestEventOptions {
     std::function<void(const EventHop &hop)> reportHop = {};
     /// Cancels the test. The test stream is removed even then.
     CancelCheck isCancelled = {};
-    /// The time that the receivers get to deploy the test stream, also through Subversion.
+    /// The time that the receivers get to deploy or remove the test stream, also through
+    /// Subversion.
     std::chrono::seconds deploymentTimeout{180};
     /// The time that an event gets to reach the event store, and again to reach the index.
     std::chrono::seconds arrivalTimeout{45};

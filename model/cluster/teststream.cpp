@@ -4,9 +4,18 @@
 #include "support/oneline.h"
 #include "support/text.h"
 
+#include <QUuid>
+
 #include <algorithm>
 
 namespace das {
+
+namespace {
+
+constexpr qsizetype kStreamFileCount = 3;
+constexpr QLatin1StringView kEventReceiverFolder{"eventreceivers"};
+
+} // namespace
 
 TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
                        const TestEventOptions &options, HopLog &log)
@@ -24,10 +33,19 @@ TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
 
 bool TestStream::mayDeploy()
 {
+    m_log.restartClock();
+    for (const NodePlan &receiver : m_monitor.work().plan.nodesWith(Role::Receiver)) {
+        const NodeState *state = m_monitor.state().find(receiver.id);
+        if (state == nullptr || state->failure) {
+            m_log.end({HopKind::DeployStream, receiver.id}, HopOutcome::Skipped,
+                      {Text::tr("No event is sent while the state of a receiver is unknown, "
+                                "because each running receiver needs the test stream")});
+            return false;
+        }
+    }
     const EventHop hop{HopKind::DeployStream, m_writers.first()};
     const NodeState *state = m_monitor.state().find(m_writers.first());
     if (state == nullptr || !state->isRunning()) {
-        m_log.restartClock();
         m_log.end(
             hop, HopOutcome::Failed,
             {Text::tr("This node commits the artifacts to Subversion, and was not seen running"),
@@ -47,14 +65,16 @@ bool TestStream::mayDeploy()
     return false;
 }
 
-QStringList TestStream::deploy()
+bool TestStream::deploy()
 {
     m_log.restartClock();
     for (const QString &node : std::as_const(m_receivers))
         m_log.begin({HopKind::DeployStream, node}, Text::tr("Waiting for the test stream"));
     removeEarlierStream();
-    const QList<NodeOutput> outputs =
-        m_log.isCancelled() ? QList<NodeOutput>() : changeFiles(u"--install"_s);
+    const QString id = QUuid::createUuid().toString(QUuid::Id128).left(8);
+    const QList<NodeOutput> outputs = m_log.isCancelled()
+                                          ? QList<NodeOutput>()
+                                          : changeFiles({u"--install"_s, u"--deployment"_s, id});
     QStringList unwritten;
     for (qsizetype i = 0; i < outputs.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
@@ -70,7 +90,7 @@ QStringList TestStream::deploy()
                 {HopKind::DeployStream, node}, HopOutcome::Skipped,
                 {Text::tr("The test stream could not be written to %1").arg(unwritten.first())});
     }
-    return {};
+    return false;
 }
 
 /// A server notices only after a while that the stream of an earlier test was removed. Its log
@@ -78,19 +98,19 @@ QStringList TestStream::deploy()
 void TestStream::removeEarlierStream()
 {
     const auto isRemovedEverywhere = [&] {
-        return std::ranges::all_of(
-            inspect(m_receivers), [](const State &state) { return state.deployed == State::None; });
+        return std::ranges::all_of(inspect(m_receivers),
+                                   [](const State &state) { return state.deployed.isEmpty(); });
     };
     if (isRemovedEverywhere())
         return;
-    changeFiles(u"--undo"_s); // cleanUp() reports a failure.
+    removeFiles(); // cleanUp() reports a failure.
     m_log.poll(m_options.deploymentTimeout, isRemovedEverywhere);
 }
 
-QStringList TestStream::waitForStream()
+bool TestStream::waitForStream()
 {
     QStringList waiting = m_receivers;
-    QStringList deployed;
+    qsizetype deployedCount = 0;
     QHash<QString, State> lastStates;
     m_log.poll(m_options.deploymentTimeout, [&] {
         const QStringList asked = waiting;
@@ -101,11 +121,11 @@ QStringList TestStream::waitForStream()
             if (const std::optional<NodeFailure> &failure = states[i].failure) {
                 m_log.end(hop, HopOutcome::Failed, *failure);
                 waiting.removeOne(asked[i]);
-            } else if (states[i].deployed == State::All) {
+            } else if (states[i].deployed.size() == kStreamFileCount) {
                 m_log.pass(hop,
                            Text::tr("The server has deployed the stream %1").arg(kTestStreamName));
                 waiting.removeOne(asked[i]);
-                deployed.append(asked[i]);
+                ++deployedCount;
             }
         }
         return waiting.isEmpty();
@@ -113,7 +133,7 @@ QStringList TestStream::waitForStream()
     for (const QString &node : std::as_const(waiting))
         m_log.end({HopKind::DeployStream, node}, HopOutcome::Failed,
                   streamNotDeployed(node, lastStates.value(node)));
-    return deployed;
+    return deployedCount == m_receivers.size();
 }
 
 NodeFailure TestStream::streamNotDeployed(const QString &receiver, const State &state) const
@@ -123,7 +143,7 @@ NodeFailure TestStream::streamNotDeployed(const QString &receiver, const State &
                               .arg(m_options.deploymentTimeout.count());
     if (!state.lastError.isEmpty())
         return {cause, Text::tr("Read the log at this line: %1").arg(oneLine(state.lastError))};
-    if (state.deployed == State::None && !m_writers.contains(receiver))
+    if (state.deployed.isEmpty() && !m_writers.contains(receiver))
         return {cause, Text::tr("Check that %1 commits to Subversion, and that %2 updates from it")
                            .arg(m_writers.first(), receiver)};
     return {cause, Text::tr("Check that the server has finished starting, and that it logs "
@@ -135,7 +155,7 @@ void TestStream::cleanUp()
     m_log.restartClock();
     for (const QString &node : std::as_const(m_writers))
         m_log.begin({HopKind::CleanUp, node}, Text::tr("Removing the test stream"));
-    const QList<NodeOutput> outputs = changeFiles(u"--undo"_s);
+    const QList<NodeOutput> outputs = removeFiles();
     for (qsizetype i = 0; i < m_writers.size(); ++i) {
         const EventHop hop{HopKind::CleanUp, m_writers[i]};
         if (const std::optional<NodeFailure> &failure = outputs[i].failure)
@@ -148,6 +168,29 @@ void TestStream::cleanUp()
     }
 }
 
+/// Removes the event receiver first, because a server logs errors if it loses the stream before it
+/// (facts: clients, test stream). After the user has cancelled, it does not wait for the servers.
+QList<NodeOutput> TestStream::removeFiles()
+{
+    QStringList running; // Subversion also brings the files to the nodes that are not receivers.
+    for (const NodeState &state : m_monitor.state().nodes) {
+        if (state.isRunning())
+            running.append(state.node);
+    }
+    const QList<NodeOutput> outputs = changeFiles({u"--undo"_s, u"--only"_s, kEventReceiverFolder});
+    if (std::ranges::none_of(outputs,
+                             [](const NodeOutput &output) { return bool(output.failure); }))
+        m_log.poll(m_options.deploymentTimeout, [&] {
+            const QList<State> states = inspect(running);
+            for (qsizetype i = states.size() - 1; i >= 0; --i) {
+                if (!states[i].deployed.contains(kEventReceiverFolder))
+                    running.removeAt(i);
+            }
+            return running.isEmpty();
+        });
+    return changeFiles({u"--undo"_s});
+}
+
 QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
 {
     QList<NodeCommandLine> commands;
@@ -156,22 +199,19 @@ QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
     QList<State> states;
     for (const NodeOutput &output : m_monitor.inspector().run(commands)) {
         const QList<PorcelainLine> lines = parsePorcelain(output.output);
-        const QString deployed = porcelainValues(lines, "deployed"_L1).value(0);
         states.append({.failure = output.failure,
-                       .deployed = deployed == "all"_L1    ? State::All
-                                   : deployed == "some"_L1 ? State::Some
-                                                           : State::None,
+                       .deployed = porcelainValues(lines, "deployed"_L1),
                        .lastError = porcelainValues(lines, "log"_L1).value(0)});
     }
     return states;
 }
 
 /// Writing cannot be cancelled either, so that the removal never overtakes it.
-QList<NodeOutput> TestStream::changeFiles(const QString &option)
+QList<NodeOutput> TestStream::changeFiles(const QStringList &options)
 {
     QList<NodeCommandLine> commands;
     for (const QString &node : std::as_const(m_writers))
-        commands.append({node, {u"stream"_s, option}});
+        commands.append({node, QStringList{u"stream"_s} + options});
     return m_monitor.inspector().runToEnd(commands);
 }
 

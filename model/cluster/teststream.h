@@ -8,32 +8,31 @@ namespace das {
 /// in a HopLog. The object refers to its constructor's arguments, which must outlive it.
 class TestStream {
 public:
-    /// `receivers` are the running receivers. All of them need the stream, because a standby
-    /// receiver passes its events to the active one.
+    /// `receivers` are the running receivers.
     TestStream(ClusterMonitor &monitor, QStringList receivers, const TestEventOptions &options,
                HopLog &log);
 
     /// Returns true if the stream can be deployed and the user agrees.
     bool mayDeploy();
-    /// Writes the files, and returns the receivers that have deployed them.
-    QStringList deploy();
+    /// Writes the files, and returns true if all receivers have deployed them. Otherwise no event
+    /// may be sent, because it could block a receiver (facts: clients, test stream in a pair).
+    bool deploy();
     /// Removes the files, even if the user has cancelled.
     void cleanUp();
 
 private:
-    /// Tells how many of the three files a server has deployed, according to its log.
+    /// Tells which of the three files a server has deployed, according to its log.
     struct State {
-        enum Deployed : quint8 { None, Some, All };
-
         std::optional<NodeFailure> failure = {}; ///< Set if the node could not be asked.
-        Deployed deployed = None;
+        QStringList deployed = {};               ///< The folders of the deployed files.
         QString lastError = {}; ///< The last error in the log that names the stream.
     };
 
     QList<State> inspect(const QStringList &nodes);
-    QList<NodeOutput> changeFiles(const QString &option);
+    QList<NodeOutput> changeFiles(const QStringList &options);
+    QList<NodeOutput> removeFiles();
     void removeEarlierStream();
-    QStringList waitForStream();
+    bool waitForStream();
     NodeFailure streamNotDeployed(const QString &receiver, const State &state) const;
 
     ClusterMonitor &m_monitor;

@@ -69,6 +69,7 @@ read_deployment_value() { # OPTION VALUE
     --take-over) replaced_run=$2 ;;
     --seen-backup) seen_backup=$2 ;;
     --deployment) deployment=$2 ;;
+    --only) only_folder=$2 ;;
     --to) undo_target=$2 ;;
     --until) start_goal=$2 ;;
     --index-id) index_id=$2 ;;
@@ -85,7 +86,7 @@ read_options() {
     for variable in $shared_variables; do
         eval "$variable="
     done
-    timeout=600 needs_restart=yes service_action=install is_confirmed='' is_finished='' folder_argument=''
+    timeout=600 needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
     while [ $# -gt 0 ]; do
         word_count=1
         case $1 in

@@ -4,7 +4,8 @@
 stream=DAS_SETUP_TEST
 stream_files="eventstreams/${stream}_1.0.0.json eventsink/$stream.xml eventreceivers/$stream.xml"
 
-# The receiver's name is the primary key, so the table never has more than one record for each receiver.
+# The receiver's name is the primary key, so the table never has more than one record for each receiver. The event receiver
+# gets a new name each time (facts: clients, test stream in a pair).
 print_stream_file() { # PATH
     case $1 in
     eventstreams/*) cat <<FILE ;;
@@ -30,7 +31,7 @@ FILE
 </EventStoreConfiguration>
 FILE
     eventreceivers/*) cat <<FILE ;;
-<eventReceiver name="$stream" statistics="disable" trace="disable" xmlns="http://wso2.org/carbon/eventreceiver">
+<eventReceiver name="${stream}_$deployment" statistics="disable" trace="disable" xmlns="http://wso2.org/carbon/eventreceiver">
     <from eventAdapterType="wso2event"/>
     <mapping customMapping="disable" type="wso2event"/>
     <to streamName="$stream" version="1.0.0"/>
@@ -55,9 +56,10 @@ install_stream() {
     done
 }
 
-remove_stream() {
+remove_stream() { # FOLDER, or nothing for all files
     exit_code=0
     for path in $stream_files; do
+        [ -z "$1" ] || [ "${path%/*}" = "$1" ] || continue
         file=$server_home/repository/deployment/server/$path
         if ! reason=$(rm -f -- "$file" 2>&1); then
             complain "$file could not be deleted: ${reason##*: }"
@@ -67,7 +69,7 @@ remove_stream() {
     return "$exit_code"
 }
 
-# Prints how many of the three files the server's last run has deployed, and its last error about them.
+# Prints which of the three files the server's last run has deployed, and its last error about them.
 print_stream_state() {
     [ -r "$log_file" ] || refuse "$log_file cannot be read"
     grep -a -F -e "$stream" -e 'Starting WSO2 Carbon...' "$log_file" | awk '
@@ -80,7 +82,9 @@ print_stream_state() {
         /Event Receiver undeployed successfully|in inactive state/ { receiver = 0 }
         / ERROR / { error = $0 }
         END {
-            print "deployed=" (stream && sink && receiver ? "all" : stream || sink || receiver ? "some" : "none")
+            if (stream) print "deployed=eventstreams"
+            if (sink) print "deployed=eventsink"
+            if (receiver) print "deployed=eventreceivers"
             if (error != "") print "log=" substr(error, 1, 400)
         }'
 }
@@ -89,7 +93,7 @@ run_stream() {
     find_home
     case $file_action in
     install) call_as_owner install_stream ;;
-    undo) call_as_owner remove_stream ;;
+    undo) call_as_owner remove_stream "$only_folder" ;;
     *) call_as_owner print_stream_state ;;
     esac
 }

@@ -390,6 +390,10 @@
     <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
            means="A publisher is refused because of its password, so its events are lost"
            cure="Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings"/>
+    <!-- A test event that is cancelled causes these lines (facts: clients, test stream). -->
+    <error id="events.stream-removed" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
+           means="A stream was removed before its event receiver"
+           cure="If you have removed both, or have cancelled a test event, nothing needs to be done"/>
     <!-- wso2/product-iots#1009, wso2/product-apim#2956 -->
     <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId"
            means="Events are dropped, because their stream is not deployed on this node"

@@ -392,6 +392,8 @@ const Sample kSamples[] = {
     {"dashboard.certificate", "INFO", "a.BasicHttpFetcher", "",
      "CertificateException: No subject alternative names present"},
     {"events.denied", "ERROR", "a.Authenticator", "wrong userName or password"},
+    {"events.stream-removed", "ERROR", "a.EventStreamListenerImpl",
+     "Exception occurred while un-deploying the Event receiver configuration files"},
     {"events.no-stream", "ERROR", "a.QueueWorker",
      "Dropping wrongly formatted event sent for -1234",
      "Caused by: a.EventConversionException: No StreamDefinition for streamId orders:1.0.0 present "

@@ -247,15 +247,33 @@ private slots:
                               u"deploy-stream receiver1 failed"_s}));
     }
 
-    void receiver_without_the_stream_gets_no_event()
+    void no_event_is_sent_unless_all_receivers_have_the_stream()
     {
         EventCluster cluster(m_tls);
         cluster.nodeWithoutDeployer = u"receiver2"_s;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver2 failed"_s);
         QVERIFY(firstUnpassedHop(result).remedy.contains(u"Subversion"_s));
-        QVERIFY(!cluster.backend.unencryptedBytes.contains("receiver2"));
+        QCOMPARE(cluster.backend.unencryptedBytes, QByteArray());
         QCOMPARE(cluster.leftFiles(), QStringList());
+    }
+
+    void nothing_is_deployed_while_a_receiver_is_unknown()
+    {
+        EventCluster cluster(m_tls);
+        QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) + u"/bin/version.txt"_s));
+        QCOMPARE(stepsOf(cluster.send()),
+                 QStringList({u"sign-in receiver1 passed"_s, u"sign-in receiver2 skipped"_s,
+                              u"deploy-stream receiver2 skipped"_s}));
+    }
+
+    void repeated_test_passes_and_causes_no_errors()
+    {
+        EventCluster cluster(m_tls);
+        QVERIFY(cluster.send().hasPassed);
+        QVERIFY(cluster.send().hasPassed);
+        const QString log = cluster.home(u"dashboard"_s) + u"/repository/logs/wso2carbon.log"_s;
+        QVERIFY(!readFile(log)->contains("ERROR"));
     }
 
     void acknowledged_event_is_not_confused_with_an_earlier_one()

@@ -101,26 +101,33 @@ StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &
 
 void StandInReceiver::deployArtifactsFrom(const QString &home)
 {
-    const bool hasStream = deployedFiles(home).size() == 3;
-    if (std::exchange(m_hasStream, hasStream) == hasStream)
-        return;
     const QByteArray stream = "event.stream.core.EventStreamDeployer";
     const QByteArray receiver = "event.receiver.core.EventReceiverDeployer";
     const QByteArray sink = "analytics.eventsink.AnalyticsEventStoreDeployer";
-    if (!hasStream) {
+    const Result<QByteArray> receiverFile =
+        readFile(home + u"/repository/deployment/server/eventreceivers/DAS_SETUP_TEST.xml"_s);
+    const qsizetype fileCount = deployedFiles(home).size();
+    if (m_hasStream && fileCount == 0) {
         log("INFO", sink, "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
-        log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
         log("INFO", stream,
             "Stream Definition was undeployed successfully : DAS_SETUP_TEST_1.0.0.json");
-        return;
+        if (m_hasEventReceiver)
+            log("ERROR", receiver, "DAS_SETUP_TEST.xml cannot be found");
+        m_hasStream = false;
     }
+    if (!receiverFile && std::exchange(m_hasEventReceiver, false))
+        log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+    if (m_hasStream || fileCount != 3)
+        return;
+    m_hasStream = m_hasEventReceiver = true;
+    m_eventReceivers.append(*receiverFile);
     log("INFO", sink, "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
     log("INFO", receiver,
         "Event receiver deployment held back and in inactive state: DAS_SETUP_TEST.xml, Stream "
         "validation exception: Stream DAS_SETUP_TEST:1.0.0 does not exist");
     log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
     log("INFO", receiver,
-        "Event Receiver configuration successfully deployed and in active state: DAS_SETUP_TEST");
+        "Event Receiver configuration successfully deployed and in active state: DAS_SETUP_TEST_1");
     log("INFO", stream, "Stream definition is deployed successfully  : DAS_SETUP_TEST:1.0.0");
 }
 
@@ -196,7 +203,10 @@ QByteArray StandInReceiver::respondToBinary(const QByteArray &request)
     QByteArray receiver;
     QByteArray token;
     QDataStream(event) >> time >> stream >> receiver >> token;
-    if (m_hasStream && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
+    // A reused event receiver loses events (facts: clients, test stream in a pair).
+    const bool isReceiving =
+        m_hasEventReceiver && m_eventReceivers.count(m_eventReceivers.last()) == 1;
+    if (isReceiving && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
         m_backend.tokensByReceiver.insert(receiver, token);
     return {1, '\0'};
 }

@@ -55,6 +55,8 @@ private:
     StandInBackend &m_backend;
     StandInServer m_process;
     bool m_hasStream = false;
+    bool m_hasEventReceiver = false;
+    QByteArrayList m_eventReceivers; ///< The files of all event receivers that were deployed.
 };
 
 /// Returns the paths of all files below repository/deployment of an installation folder.
