@@ -40,7 +40,7 @@ QString lastLinesOf(const QByteArray &output)
     return lines.mid(std::max<qsizetype>(0, lines.size() - 3)).join(u' ').simplified();
 }
 
-bool isServerReady(const ServerCommand &command)
+bool isServerReady(const LocalServerCommand &command)
 {
     constexpr int kResponseTimeoutMs = 1000;
     QTcpSocket socket;
@@ -78,7 +78,7 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
     return fail(Text::tr("%1 has failed: %2").arg(program, lastLinesOf(process.readAll())));
 }
 
-Result<> LocalServer::start(const ServerCommand &command, const CancelCheck &isCancelled)
+Result<> LocalServer::start(const LocalServerCommand &command, const CancelCheck &isCancelled)
 {
     m_logFile = command.logFile;
     tieToThisThread(m_process);

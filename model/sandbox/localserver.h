@@ -14,7 +14,7 @@ QString findProgram(const QString &name);
 Result<> runToCompletion(const QString &program, const QStringList &arguments,
                          const CancelCheck &isCancelled = {});
 
-struct ServerCommand {
+struct LocalServerCommand {
     QString program; ///< The name of a program that does not daemonize.
     QStringList arguments;
     int port = 0;    ///< The port on 127.0.0.1 at which the server will accept connections.
@@ -37,7 +37,7 @@ public:
 
     /// Starts the server and waits until it is ready. Fails if it ends, is not ready within two
     /// minutes, or if the call is cancelled.
-    Result<> start(const ServerCommand &command, const CancelCheck &isCancelled = {});
+    Result<> start(const LocalServerCommand &command, const CancelCheck &isCancelled = {});
     /// Asks the server to shut down, and kills it if it has not ended after 30 seconds.
     void stop();
     /// Kills the server without an orderly shutdown.

@@ -43,7 +43,7 @@ Result<> createMariaDbData(const QString &dataFolder, const QStringList &options
         });
 }
 
-ServerCommand mariaDbCommand(const QString &dataFolder, int port, const QString &logFile)
+LocalServerCommand mariaDbCommand(const QString &dataFolder, int port, const QString &logFile)
 {
     // The Unix socket is turned off, because its path may have only 107 bytes.
     QStringList options{u"--socket="_s, u"--bind-address=127.0.0.1"_s, u"--port=%1"_s.arg(port),

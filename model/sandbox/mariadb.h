@@ -12,6 +12,6 @@ Result<> createMariaDbData(const QString &dataFolder, const QStringList &options
 
 /// Returns the command for a small MariaDB server that listens only on 127.0.0.1:`port` and ignores
 /// the system's configuration files.
-ServerCommand mariaDbCommand(const QString &dataFolder, int port, const QString &logFile);
+LocalServerCommand mariaDbCommand(const QString &dataFolder, int port, const QString &logFile);
 
 } // namespace das

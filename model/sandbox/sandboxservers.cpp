@@ -72,7 +72,7 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder, const 
 {
     const QString dataFolder = folder + u"/mariadb"_s;
     const QString userFile = folder + u"/user.sql"_s;
-    ServerCommand command =
+    LocalServerCommand command =
         mariaDbCommand(dataFolder, work.plan.connection().port, folder + u"/mariadb.log"_s);
     command.arguments += {u"--init-file="_s + userFile, u"--max-connections=1000"_s};
     const Result<> started =

@@ -38,7 +38,7 @@ bool MariaDbServer::start(const QStringList &options)
         qWarning("%s", qPrintable(created.error().text()));
         return false;
     }
-    const ServerCommand command = mariaDbCommand(dataFolder, m_port, {});
+    const LocalServerCommand command = mariaDbCommand(dataFolder, m_port, {});
     if (!m_process.start(command.program, command.arguments + options, m_port))
         return false;
     return !isFirstStart || runInRootSession(m_port, {}, [](MySqlSession &session) {

@@ -1,5 +1,6 @@
 #include "window/sandboxbanner.h"
 
+#include "page/planpage.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
 #include "widgets/panel.h"
