@@ -55,6 +55,7 @@ void readObservations(const QList<PorcelainLine> &lines, NodeState &state)
     };
     state.logAge = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
     state.serverAge = value("server_age"_L1).toLongLong();
+    state.isSuspended = value("suspended"_L1) == "yes"_L1;
     if (const QString free = value("free_megabytes"_L1); !free.isEmpty())
         state.freeMegabytes = free.toLongLong();
     for (const QString &ports : porcelainValues(lines, "ports"_L1)) {

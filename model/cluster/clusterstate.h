@@ -61,8 +61,9 @@ struct NodeState {
     /// The facts of the last run in the node's log, or the reason why there is no log. That run may
     /// be an earlier one than `server`.
     Result<LogFacts> log = LogFacts();
-    qint64 logAge = 0;    ///< The seconds since the log was last written.
-    qint64 serverAge = 0; ///< The seconds since the running process has started.
+    qint64 logAge = 0;        ///< The seconds since the log was last written.
+    qint64 serverAge = 0;     ///< The seconds since the running process has started.
+    bool isSuspended = false; ///< True if a signal has stopped the running process.
     /// The ports on which the running process listens, if the host lets its owner see them.
     std::optional<QList<int>> openPorts = {};
     std::optional<qint64> freeMegabytes = {}; ///< The free space in the installation folder.

@@ -20,17 +20,22 @@ bool isObserved(const NodeState &state)
     return state.observedAt.isValid() && !state.failure;
 }
 
+/// Returns true if the process is young and has opened no port.
+bool mayNotHaveLoggedYet(const NodeState &state)
+{
+    return state.serverAge < kFirstLineSeconds && state.openPorts.value_or(QList<int>()).isEmpty();
+}
+
 /// Returns true if the last run in the log is not that of the running process.
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
     const qint64 oldestOwnAge = state.serverAge + kAgeToleranceSeconds;
-    if (!log.any.isKnown() || state.logAge > oldestOwnAge)
+    if (!log.first.isKnown() || state.logAge > oldestOwnAge)
         return true;
     // A new process can log a few lines before the one that begins its run.
     const qint64 runAge =
-        state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.any.time);
-    return state.serverAge < kFirstLineSeconds && runAge > oldestOwnAge &&
-           state.openPorts.value_or(QList<int>()).isEmpty();
+        state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
+    return runAge > oldestOwnAge && mayNotHaveLoggedYet(state);
 }
 
 /// Returns the facts that may be used for the node. Those of an earlier process are left out.
@@ -40,9 +45,9 @@ Result<LogFacts> currentLogOf(const NodeState &state)
         return fail(state.failure->cause);
     if (!state.isRunning() || !state.log || !isLogOfEarlierRun(state, *state.log))
         return state.log;
-    if (state.serverAge < kFirstLineSeconds)
+    if (mayNotHaveLoggedYet(state))
         return LogFacts();
-    return fail(Text::tr("the running server has written nothing to wso2carbon.log"));
+    return fail(Text::tr("wso2carbon.log has no line of the running server"));
 }
 
 ServerState serverStateOf(const NodeState &state, const Result<LogFacts> &log)
@@ -54,7 +59,7 @@ ServerState serverStateOf(const NodeState &state, const Result<LogFacts> &log)
     if (!state.isRunning())
         return ServerState::Stopped;
     const bool isStarting =
-        log && (!log->any.isKnown() || (log->run.isKnown() && !log->started.isKnown()));
+        log && (!log->first.isKnown() || (log->run.isKnown() && !log->started.isKnown()));
     return isStarting ? ServerState::Starting : ServerState::Running;
 }
 
@@ -74,7 +79,7 @@ void describeRoles(const LogFacts &log, NodeDiagnosis &node)
         add(log.haRole, isActive ? Text::tr("active receiver since %1")
                                  : Text::tr("standby receiver since %1"));
     }
-    if (log.sparkClient.isKnown()) {
+    if (log.sparkClient.isKnown() && !log.clusteringOff.isKnown()) {
         node.sparkDuty = Duty::Active;
         add(log.sparkClient, Text::tr("Spark leader since %1"));
     } else if (log.sparkMaster.isKnown()) {
@@ -206,7 +211,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
         const NodeState &nodeState = states.emplaceBack(
             found != nullptr
                 ? *found
-                : NodeState{.node = node.id, .log = fail(Text::tr("the node was not asked"))});
+                : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
         logs.append(currentLogOf(nodeState));
         processes.emplaceBack();
         if (isObserved(nodeState))

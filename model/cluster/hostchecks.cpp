@@ -52,7 +52,7 @@ void checkExecutors(const QList<EndedExecutor> &executors, QList<Issue> &issues)
                                  shown->cause.contains("Keystore was tampered with"_L1);
     issues.append({.id = u"spark.executors"_s,
                    .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
-                   .detail = shown->cause,
+                   .detail = quoteLogText(shown->cause),
                    .fix = {lacksTruststore
                                ? Text::tr("Deploy the plan again, which links the other analyzers' "
                                           "installation folders to this one")
@@ -112,6 +112,10 @@ QList<Issue> checkHostObservations(const ProductProfile &profile, const ClusterP
                                    const LogFacts &log)
 {
     QList<Issue> issues;
+    if (state.isSuspended)
+        issues.append({.id = u"start.suspended"_s,
+                       .message = Text::tr("The server's process is suspended"),
+                       .fix = {Text::tr("Resume it with kill -CONT, or restart the server")}});
     if (serverState == ServerState::Running && state.openPorts) {
         QList<EffectivePort> ports = effectivePorts(profile, plan, *plan.node(state.node));
         ports.removeIf([&plan](const EffectivePort &port) { return !isEssentialPort(port, plan); });

@@ -1,11 +1,26 @@
 #include "cluster/remotelog.h"
 
+#include <QRegularExpression>
+
 namespace das {
 
 QStringList RemoteLog::nextArguments() const
 {
     static const QString texts = factSearchTexts().join(u'\n');
     return {u"--observe"_s, m_cursor, u"--log-texts"_s, texts};
+}
+
+/// grep prints "NUMBER:LINE" for a match, "NUMBER-LINE" for the line before it, and "--" for a gap.
+void RemoteLog::feedNumberedLine(const QString &text, qint64 linesBefore)
+{
+    static const QRegularExpression prefix(uR"(^(\d+)[:-])"_s);
+    const QRegularExpressionMatch match = prefix.match(text);
+    if (!match.hasMatch())
+        return;
+    if (const qint64 line = linesBefore + match.captured(1).toLongLong();
+        line != m_log.lineCount() + 1)
+        m_log.skipToLine(line);
+    m_log.feed(text.sliced(match.capturedEnd()).toUtf8() + '\n');
 }
 
 void RemoteLog::read(const QList<PorcelainLine> &lines)
@@ -19,8 +34,7 @@ void RemoteLog::read(const QList<PorcelainLine> &lines)
             // The last line of a file gets no line break, because it may be incomplete.
             m_log.feed((isLineOpen ? "\n" : "") + value.toUtf8());
         } else if (key == "log_fact"_L1) {
-            m_log.skipToLine(linesBeforePart + value.section(u':', 0, 0).toLongLong());
-            m_log.feed(value.section(u':', 1).toUtf8() + '\n');
+            feedNumberedLine(value, linesBeforePart);
         } else if (key == "log_skipped"_L1) {
             m_log.skipToLine(linesBeforePart + value.toLongLong() + 1);
         } else if (key == "log_file"_L1) {

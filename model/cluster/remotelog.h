@@ -17,6 +17,8 @@ public:
     LogFacts facts() const { return m_log.facts(); }
 
 private:
+    void feedNumberedLine(const QString &text, qint64 linesBefore);
+
     NodeLog m_log;
     QString m_cursor = u"-"_s;
 };

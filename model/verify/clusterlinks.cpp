@@ -24,6 +24,7 @@ ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>
         readMembers(a);
     pairByMessages();
     pairByLostMembers();
+    pairByStoppedWitnesses();
     for (qsizetype a = 0; a < m_nodes.size(); ++a)
         m_clusters.append(hasEnded(a) || isLostByOthers(a) ? -1 : a);
     joinClusters();
@@ -102,13 +103,13 @@ void ClusterLinks::pairByMessages()
     for (qsizetype a = 0; a < m_nodes.size(); ++a) {
         if (!m_nodes[a])
             continue;
-        for (const QString &id : m_nodes[a]->told)
+        for (const QString &id : m_nodes[a]->sentRequestIds)
             senders.insert(id, a);
     }
     for (qsizetype b = 0; b < m_nodes.size() && !senders.isEmpty(); ++b) {
         if (!m_nodes[b])
             continue;
-        for (const QString &id : m_nodes[b]->heard) {
+        for (const QString &id : m_nodes[b]->receivedRequestIds) {
             if (const qsizetype a = senders.value(id, b); a != b)
                 m_pairs.insert(NodePair(a, b));
         }
@@ -131,6 +132,19 @@ void ClusterLinks::pairByLostMembers()
             else
                 firstWitnesses.insert(member.id, a);
         }
+    }
+}
+
+/// Pairs the nodes that a stopped node had seen join. They may not have logged its loss yet.
+void ClusterLinks::pairByStoppedWitnesses()
+{
+    for (qsizetype witness = 0; witness < m_nodes.size(); ++witness) {
+        QList<qsizetype> joined = m_lastLines[witness].keys();
+        joined.removeIf([&](qsizetype b) {
+            return !hasEnded(witness) || hasEnded(b) || joining(witness, b) == nullptr;
+        });
+        for (qsizetype i = 1; i < joined.size(); ++i)
+            m_pairs.insert(NodePair(joined.first(), joined[i]));
     }
 }
 
@@ -176,7 +190,7 @@ const LogMember *ClusterLinks::lastLineAbout(qsizetype a, qsizetype b) const
     if (line == nullptr || !m_nodes[b])
         return line;
     const LogFacts &other = *m_nodes[b];
-    if (!other.any.isKnown() && m_processes.value(b)) // The new run has not logged anything yet.
+    if (!other.first.isKnown() && m_processes.value(b)) // The new run has not logged anything yet.
         return nullptr;
     const bool isOtherRun = other.localId.value != line->id;
     return isOtherRun && line->fact.time < other.run.time ? nullptr : line;

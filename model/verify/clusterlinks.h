@@ -59,6 +59,7 @@ private:
     void readMembers(qsizetype a);
     void pairByMessages();
     void pairByLostMembers();
+    void pairByStoppedWitnesses();
     bool hasEnded(qsizetype a) const;
     bool isLostByOthers(qsizetype a) const;
     void joinClusters();
@@ -69,7 +70,7 @@ private:
     QHash<QString, qsizetype> m_addresses;
     /// For each node, its last line about each other node.
     QList<QHash<qsizetype, const LogMember *>> m_lastLines;
-    std::set<NodePair> m_pairs; ///< Nodes that have seen the same message or the same loss.
+    std::set<NodePair> m_pairs; ///< Nodes that are joined by indirect evidence.
     /// For each node, the index of one node that represents its cluster, or -1 if it is down.
     QList<qsizetype> m_clusters;
 };

@@ -16,15 +16,22 @@ std::array<std::span<const Check>, 4> allChecks()
 
 void addLoggedErrors(const VerdictInput &c, const QList<LoggedError> &errors, bool isAnyNodeDown)
 {
+    // Copied logs can be in different time zones.
+    constexpr qint64 kMaxZoneDifferenceSeconds = qint64(26) * 60 * 60;
     const LogFacts &facts = c.facts();
-    RunTimes times{.started = {}, .now = secondsOfLogTime(facts.last.time)};
+    RunTimes times{.started = {},
+                   .now = secondsOfLogTime(facts.last.time),
+                   .areStoresUp = facts.storesUp.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = secondsOfLogTime(facts.started.time);
     // The errors of a stopped server are judged as of its end, because they may explain it.
     if (const std::optional<ProcessObservation> process = c.process(); process && !c.isDown())
         times.now += process->logAge;
+    else if (!c.isDown())
+        times.now = std::max(times.now, c.newestLogTime - kMaxZoneDifferenceSeconds);
     for (const LoggedError &error : errors) {
-        if (error.kind() != ErrorKind::Outage || !isAnyNodeDown) // That node has the issue.
+        // An outage is reported once, on the node that is down.
+        if (error.kind() != ErrorKind::Outage || !isAnyNodeDown)
             c.issues.append(issueOf(error, times));
     }
 }

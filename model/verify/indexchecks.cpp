@@ -67,7 +67,7 @@ bool hasDroppedOut(const VerdictInput &c, const IndexGroup &group)
         return false;
     if (const QString id = indexIdOf(c); !id.isEmpty())
         return group.absentIds.contains(id);
-    // A copied log that begins after the start does not have the ID, so the address has to do.
+    // A copied log that begins after the start does not have the ID, so look for the address.
     const bool isListed = std::ranges::any_of(group.newest->shards, [&c](const auto &owners) {
         return std::ranges::any_of(owners, [&c](const ShardOwner &owner) {
             return c.links.nodeAt(owner.address) == c.index;
@@ -108,7 +108,7 @@ qsizetype countUnownedShards(const VerdictInput &c, const IndexGroup &group)
     });
 }
 
-/// The first indexer has this issue for the whole cluster.
+/// Reports the shards that no running indexer owns. The issue is shown once, on the first indexer.
 void shardsUnowned(const VerdictInput &c)
 {
     const auto isStartingIndexer = [](const VerdictInput &node) {
@@ -131,7 +131,8 @@ void shardsUnowned(const VerdictInput &c)
               Text::tr("Start or restart the indexers, one after another"));
 }
 
-/// The first indexer has this issue for the whole cluster (facts: event store, node id).
+/// Reports shard owners that are not nodes of the plan (facts: event store, node id). The issue is
+/// shown once, on the first indexer.
 void shardOwnerRemoved(const VerdictInput &c)
 {
     const auto hasUnknownId = [](const VerdictInput &node) {

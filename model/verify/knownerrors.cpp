@@ -29,11 +29,10 @@ Severity readSeverity(StrictXmlReader &xml, const QDomElement &element)
 
 ErrorKind readErrorKind(StrictXmlReader &xml, const QDomElement &element)
 {
-    static const QHash<QString, ErrorKind> kinds{{u"fault"_s, ErrorKind::Fault},
-                                                 {u"permanent"_s, ErrorKind::Permanent},
-                                                 {u"traffic"_s, ErrorKind::Traffic},
-                                                 {u"sporadic"_s, ErrorKind::Sporadic},
-                                                 {u"outage"_s, ErrorKind::Outage}};
+    static const QHash<QString, ErrorKind> kinds{
+        {u"fault"_s, ErrorKind::Fault},         {u"connection"_s, ErrorKind::Connection},
+        {u"permanent"_s, ErrorKind::Permanent}, {u"traffic"_s, ErrorKind::Traffic},
+        {u"sporadic"_s, ErrorKind::Sporadic},   {u"outage"_s, ErrorKind::Outage}};
     const QString name = element.attribute(u"kind"_s, u"fault"_s);
     if (!kinds.contains(name))
         xml.recordError(element, u"there is no kind \"%1\""_s.arg(name));
@@ -44,8 +43,9 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
     if (element.tagName() != "error"_L1)
         xml.recordError(element, u"unknown element <%1>"_s.arg(element.tagName()));
-    xml.checkAttributes(element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
-                        {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"until-started"_s});
+    xml.checkAttributes(
+        element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
+        {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"subject-after"_s, u"until-started"_s});
     xml.checkEmpty(element);
     return {.id = element.attribute(u"id"_s),
             .severity = readSeverity(xml, element),
@@ -53,6 +53,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .logger = element.attribute(u"logger"_s),
             .signs = element.attribute(u"signs"_s).split(u'|'),
             .also = element.attribute(u"also"_s),
+            .subjectAfter = element.attribute(u"subject-after"_s),
             .meaning = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
             .isOfStart = xml.readBoolAttribute(element, u"until-started"_s)};

@@ -16,6 +16,9 @@ enum class ErrorKind : quint8 {
     /// Counts while it is recent. If it is logged during the start, it counts until the next start,
     /// because the server does not activate a failed component again.
     Fault,
+    /// A lost connection to a server. It counts like a Fault, except that a start which has
+    /// connected its stores has overcome it.
+    Connection,
     Permanent, ///< Counts until the server restarts.
     Traffic,   ///< Affects single events, and is expected until the server has started.
     Sporadic,  ///< Counts only if it is repeated after the start. Unknown errors are of this kind.
@@ -28,9 +31,11 @@ struct KnownError {
     QString id;
     Severity severity = Severity::Error;
     ErrorKind kind = ErrorKind::Fault;
-    QString logger;         ///< The class name without its package. Empty matches any class.
-    QStringList signs;      ///< The event must contain one of these texts.
-    QString also;           ///< The event must contain this text too.
+    QString logger;    ///< The class name without its package. Empty matches any class.
+    QStringList signs; ///< The event must contain one of these texts.
+    QString also;      ///< The event must contain this text too.
+    /// The word after this text names an artifact, and each artifact gets its own issue.
+    QString subjectAfter;
     QByteArray meaning;     ///< The untranslated message of the issue.
     QByteArray fix;         ///< The untranslated remedy.
     bool isOfStart = false; ///< True if the row matches only until the start is complete.

@@ -21,13 +21,13 @@ LogFact factOf(const LogEvent &event, const QString &value)
 
 /// Inserts or replaces an entry, unless that would make the map too large.
 template <typename T>
-void enter(QMap<QString, T> &map, const QString &key, const T &value)
+void insertBounded(QMap<QString, T> &map, const QString &key, const T &value)
 {
     if (map.size() < kMaxEntries || map.contains(key))
         map.insert(key, value);
 }
 
-void enterMessage(QStringList &ids, const QString &id)
+void appendRequestId(QStringList &ids, const QString &id)
 {
     ids.append(id);
     if (ids.size() > kMaxMessages)
@@ -37,7 +37,7 @@ void enterMessage(QStringList &ids, const QString &id)
 void runBegan(LogFacts &facts, const LogEvent &event, const Match &)
 {
     facts = {};
-    facts.run = facts.any = facts.last = factOf(event, {});
+    facts.run = facts.first = facts.last = factOf(event, {});
 }
 
 /// The line has "/10.0.0.5:4000" if the other node's localMemberHost is an address, and
@@ -53,7 +53,7 @@ void memberChanged(LogFacts &facts, const LogEvent &event, const Match &match)
     member.id = match.captured(2);
     member.isIn = match.captured(1) == "joined"_L1;
     member.fact = factOf(event, address);
-    enter(facts.members, address, member);
+    insertBounded(facts.members, address, member);
     if (!member.isIn && facts.groupLeader.value == address)
         facts.groupLeader = {}; // Not every node logs the next leader.
 }
@@ -77,13 +77,13 @@ void groupLeader(LogFacts &facts, const LogEvent &event, const Match &match)
 
 void haPeer(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    enter(facts.haPeers, match.captured(2), factOf(event, match.captured(1)));
+    insertBounded(facts.haPeers, match.captured(2), factOf(event, match.captured(1)));
 }
 
 void tasksWaited(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     if (!facts.waitingTasks.contains(match.captured(2))) // The first line shows the duration.
-        enter(facts.waitingTasks, match.captured(2), factOf(event, match.captured(1)));
+        insertBounded(facts.waitingTasks, match.captured(2), factOf(event, match.captured(1)));
 }
 
 void tasksActivated(LogFacts &facts, const LogEvent &, const Match &match)
@@ -91,15 +91,15 @@ void tasksActivated(LogFacts &facts, const LogEvent &, const Match &match)
     facts.waitingTasks.remove(match.captured(1));
 }
 
-void toldOthers(LogFacts &facts, const LogEvent &event, const Match &match)
+void requestSent(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     facts.commit = factOf(event, match.captured(1));
-    enterMessage(facts.told, match.captured(1));
+    appendRequestId(facts.sentRequestIds, match.captured(1));
 }
 
-void heardOthers(LogFacts &facts, const LogEvent &, const Match &match)
+void requestReceived(LogFacts &facts, const LogEvent &, const Match &match)
 {
-    enterMessage(facts.heard, match.captured(1));
+    appendRequestId(facts.receivedRequestIds, match.captured(1));
 }
 
 /// A running server logs this line too, whenever a member leaves, but then it waits for nothing.
@@ -138,13 +138,12 @@ void portOpened(LogFacts &facts, const LogEvent &, const Match &match)
     facts.ports.insert(portIds[match.captured(1)], match.captured(2).toInt());
 }
 
-/// Forgets the failure of an artifact that the server has deployed since.
-void artifactDeployed(LogFacts &facts, const LogEvent &, const Match &match)
+/// Forgets the failure of an artifact that the server has deployed or removed since.
+void artifactReplaced(LogFacts &facts, const LogEvent &, const Match &match)
 {
-    facts.errors.removeIf([&match](const LoggedError &error) {
-        return error.known->kind == ErrorKind::Permanent &&
-               error.last.message.contains(match.captured(1));
-    });
+    const QString artifact = match.captured(1).section(u'/', -1);
+    facts.errors.removeIf(
+        [&artifact](const LoggedError &error) { return error.signature == artifact; });
 }
 
 /// A pattern for a line that states a fact. The line either sets `fact` to the first group of the
@@ -211,7 +210,7 @@ const FactRow kFactRows[] = {
      "^CEP started with clustering enabled, but SingleNode configuration given",
      &LogFacts::haSingle},
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
-    // The active one stores the events of both (facts: event store, who stores).
+    // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
      &LogFacts::eventSink},
     {"EventHandler", "^CEP sync publisher (initiated|disconnected) (?:to|from) Member '([^']*)'",
@@ -228,16 +227,18 @@ const FactRow kFactRows[] = {
     {kIndexer, "^Indexing node left, current shard mapping: (.*)", nullptr, shardsMapped},
     {kIndexer, "Current Node Indexing: (Yes|No)", &LogFacts::indexing},
     {"AnalyticsEventStoreDeployer", "^Deployed successfully analytics event store: (\\S+)", nullptr,
-     artifactDeployed},
+     artifactReplaced},
+    {"AnalyticsEventStoreDeployer", "^Undeployed successfully analytics event store: (.*\\S)",
+     nullptr, artifactReplaced},
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
-     artifactDeployed},
+     artifactReplaced},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexing},
     {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryUp},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
     {"CarbonDeploymentSchedulerTask",
-     "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, toldOthers},
+     "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, requestSent},
     {"SynchronizeRepositoryRequest",
-     "^Received \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, heardOthers},
+     "^Received \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, requestReceived},
 };
 
 struct CompiledRow {
@@ -265,7 +266,8 @@ QByteArray fixedTextOf(const FactRow &row)
             qsizetype(std::min(pattern.size(), pattern.find_first_of("\\()[]{}.*+?|$")))};
 }
 
-/// Returns, by class name, texts of which every message that a row or a known error reads has one.
+/// Returns the fixed texts of all patterns by class name. A message without any of these texts need
+/// not be decoded.
 QHash<QByteArray, QByteArrayList> fixedParts()
 {
     QHash<QByteArray, QByteArrayList> parts;
@@ -318,7 +320,7 @@ bool storesEvents(const LogFacts &facts)
            (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
 }
 
-bool mayTell(const LogHead &head)
+bool mayContainFact(const LogHead &head)
 {
     static const QHash<QByteArray, QByteArrayList> parts = fixedParts();
     if (head.level >= LogLevel::Warn)
@@ -354,9 +356,11 @@ void collectFact(LogFacts &facts, const LogEvent &event)
     if (event.time.isEmpty()) { // Java has refused to start a new run.
         facts = {};
         facts.stopped = factOf(event, {});
+    } else if (facts.stopped.isKnown() && facts.stopped.time.isEmpty()) {
+        facts = {}; // That was another Java process, because a server is still logging.
     }
-    if (!facts.any.isKnown())
-        facts.any = factOf(event, {});
+    if (!facts.first.isKnown())
+        facts.first = factOf(event, {});
     facts.last = factOf(event, {});
     collectFromRows(facts, event, className(event.logger));
     collectError(facts, event);

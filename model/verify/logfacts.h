@@ -41,7 +41,7 @@ struct ShardOwner {
 
 /// The facts that a log states about the last run of its server.
 struct LogFacts {
-    LogFact any;     ///< The first line that a server has written.
+    LogFact first;   ///< The first line that a server has written.
     LogFact last;    ///< The newest line.
     LogFact run;     ///< "Starting WSO2 Carbon...". Unknown if the log begins later.
     LogFact started; ///< The end of the start. The value is its duration in seconds.
@@ -78,10 +78,10 @@ struct LogFacts {
     LogFact shardMapping;            ///< The line from which `shards` was read.
     QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
     LogFact registryUp;
-    LogFact mount;     ///< The last mounted registry.
-    LogFact commit;    ///< The last request to the other nodes to update their artifacts.
-    QStringList told;  ///< The IDs of the last update requests that the node has sent.
-    QStringList heard; ///< The IDs of the last update requests that it has received.
+    LogFact mount;              ///< The last mounted registry.
+    LogFact commit;             ///< The last request to the other nodes to update their artifacts.
+    QStringList sentRequestIds; ///< The IDs of the last update requests that the node has sent.
+    QStringList receivedRequestIds; ///< The IDs of the last update requests that it has received.
     /// The task types for which the start waits. The value is the number of required servers.
     QMap<QString, LogFact> waitingTasks;
 
@@ -95,10 +95,10 @@ struct LogFacts {
 bool storesEvents(const LogFacts &facts);
 
 /// Returns true if collectFact() may find more in an event than its time.
-bool mayTell(const LogHead &head);
+bool mayContainFact(const LogHead &head);
 
-/// Returns texts of which each line that states a fact contains one. A host searches the older part
-/// of a large log for them.
+/// Returns the texts that a host searches for in the older part of a large log. Every line that
+/// states a fact contains one of them.
 QStringList factSearchTexts();
 
 /// Adds the facts of `event`. The start of a new run discards all earlier facts (facts: logs,

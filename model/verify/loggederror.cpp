@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <tuple>
+#include <utility>
 
 namespace das {
 
@@ -13,27 +15,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr qsizetype kMaxUnknownErrors = 20;
+constexpr qsizetype kMaxDistinctErrors = 20;
 constexpr qsizetype kMaxQuoteLength = 400;  ///< Long enough for the reason at the end of a line.
 constexpr qsizetype kMaxBeforeLength = 160; ///< The part of a message that precedes its cause.
 /// Occurrences that follow each other within this time belong to one burst.
 constexpr std::chrono::seconds kBurstPause = 20s;
 /// Receivers deploy their event stores within this time after the start (facts: logs, lost events).
 constexpr std::chrono::seconds kArtifactDelay = 30s;
-
-/// Returns `text` as one line of limited length, with its passwords masked.
-QString quoted(QString text)
-{
-    static const QRegularExpression password(
-        u"(password[\"']?\\s*[=:]\\s*)(?!(?:YES|NO)\\))(?:\"[^\"]*\"?|'[^']*'?|[^\\s&;]+)"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression account(u"://[^/\\s]*@"_s);
-    text.replace(password, u"\\1***"_s).replace(account, u"://***@"_s);
-    text.truncate(kMaxQuoteLength);
-    std::ranges::replace_if(
-        text, [](QChar c) { return c.category() == QChar::Other_Control; }, u' ');
-    return text;
-}
 
 /// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
 /// result is empty if the event's message already contains that reason.
@@ -48,7 +36,7 @@ QString causeOf(const LogEvent &event)
     const QString reason = last.captured(2);
     if (!last.hasMatch() || (!reason.isEmpty() && event.message.contains(reason)))
         return {};
-    return quoted(last.captured(1));
+    return quoteLogText(last.captured(1));
 }
 
 /// Returns the class, the message and the exception's type, without the words that have digits.
@@ -60,15 +48,39 @@ QString signatureOf(const LogEvent &event)
            exception.left(kMaxBeforeLength).remove(wordWithDigit);
 }
 
+/// Returns the artifact that the event names, if the row tells its errors apart by one.
+QString subjectOf(const KnownError &row, const LogEvent &event)
+{
+    if (row.subjectAfter.isEmpty())
+        return {};
+    const QString text = event.message + u'\n' + event.more;
+    return text.section(row.subjectAfter, 1)
+        .left(kMaxBeforeLength)
+        .simplified()
+        .section(u' ', 0, 0);
+}
+
+/// Drops the rarest entry that has a signature if there are too many, so that a flood of different
+/// errors cannot hide one that continues.
+void makeRoomForSignature(QList<LoggedError> &errors)
+{
+    const auto hasSignature = [](const LoggedError &error) { return !error.signature.isEmpty(); };
+    if (std::ranges::count_if(errors, hasSignature) >= kMaxDistinctErrors)
+        errors.erase(std::ranges::min_element(errors, {}, [](const LoggedError &error) {
+            return std::tuple(error.signature.isEmpty(), error.count, error.last.time);
+        }));
+}
+
 /// Returns for how long an error must be absent before it counts as ended. An error that recurs
 /// regularly, such as that of a nightly script, must have missed its turn.
 std::chrono::seconds requiredAbsence(const LoggedError &error)
 {
     constexpr int kMissedTurns = 3;
     const bool isOutage = error.kind() == ErrorKind::Outage;
-    if (error.interval == 0)
+    const auto [shorter, longer] = std::minmax(error.interval, error.previousInterval);
+    if (shorter == 0 || longer > 2 * shorter)
         return isOutage ? 2min : 30min;
-    return std::clamp<std::chrono::seconds>(std::chrono::seconds(kMissedTurns * error.interval),
+    return std::clamp<std::chrono::seconds>(std::chrono::seconds(kMissedTurns * longer),
                                             isOutage ? 2min : 10min, 26h);
 }
 
@@ -76,7 +88,8 @@ std::chrono::seconds requiredAbsence(const LoggedError &error)
 bool isRepeated(const LoggedError &error)
 {
     constexpr int kRepeatedCount = 3;
-    return error.count >= kRepeatedCount || (error.known == nullptr && error.interval > 0);
+    return error.count >= kRepeatedCount || (error.known == nullptr && error.interval > 0 &&
+                                             std::chrono::seconds(error.interval) <= 1h);
 }
 
 bool isContinuing(const LoggedError &error, const RunTimes &times)
@@ -89,6 +102,8 @@ bool isContinuing(const LoggedError &error, const RunTimes &times)
     switch (error.kind()) {
     case ErrorKind::Fault:
         return isRecent || isLoggedBeforeStartPlus(0s);
+    case ErrorKind::Connection:
+        return isRecent || (isLoggedBeforeStartPlus(0s) && !times.areStoresUp);
     case ErrorKind::Permanent:
         return true;
     case ErrorKind::Traffic:
@@ -114,9 +129,26 @@ QString detailOf(const LoggedError &error)
 
 } // namespace
 
+QString quoteLogText(QString text)
+{
+    // "(using password: YES)" is a part of MySQL's message. Spark writes: password "SECRET".
+    static const QRegularExpression secret(
+        uR"(((?:password|passwd|pwd|secret(?:_?key)?|token)(?:["']?\s*[=:>]\s*|\s+(?=["'])))(?!(?:YES|NO)\))(?:"[^"]*"?|'[^']*'?|\{[^}]*\}?|[^\s&;<]+))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression authorization(uR"((Authorization\W+\w+ )\S+)"_s);
+    static const QRegularExpression userInUrl(uR"((://|jdbc:oracle:\w+:)\S+@)"_s);
+    text.replace(secret, u"\\1***"_s)
+        .replace(authorization, u"\\1***"_s)
+        .replace(userInUrl, u"\\1***@"_s);
+    text.truncate(kMaxQuoteLength);
+    std::ranges::replace_if(
+        text, [](QChar c) { return c.category() == QChar::Other_Control; }, u' ');
+    return text;
+}
+
 QString LoggedError::text() const
 {
-    const QString message = quoted(last.message);
+    const QString message = quoteLogText(last.message);
     const QString cause = causeOf(last);
     if (cause.isEmpty())
         return message;
@@ -128,20 +160,19 @@ QString LoggedError::text() const
 
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event)
 {
-    const QString signature = known == nullptr ? signatureOf(event) : QString();
+    const QString signature = known == nullptr ? signatureOf(event) : subjectOf(*known, event);
     auto entry = std::ranges::find_if(errors, [&](const LoggedError &error) {
         return error.known == known && error.signature == signature;
     });
     if (entry == errors.end()) {
-        if (known == nullptr && errors.size() >= kMaxUnknownErrors)
-            errors.erase(std::ranges::min_element(
-                errors, {}, [](const LoggedError &error) { return error.last.time; }));
+        if (!signature.isEmpty())
+            makeRoomForSignature(errors);
         errors.append({known, signature, 0, event.place, event.time, event});
         entry = std::prev(errors.end());
     }
     const qint64 pause = secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
     if (pause > kBurstPause.count())
-        entry->interval = pause;
+        entry->previousInterval = std::exchange(entry->interval, pause);
     ++entry->count;
     entry->last = event;
 }

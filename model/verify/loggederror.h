@@ -7,13 +7,15 @@ namespace das {
 /// All occurrences of one error in the log of a server's run.
 struct LoggedError {
     const KnownError *known = nullptr; ///< Null if knownerrors.xml has no row for the error.
-    QString signature = {};            ///< Tells unknown errors apart. Empty for a known one.
+    /// Tells unknown errors apart. For a known one, it is the affected artifact or empty.
+    QString signature = {};
     int count = 0;
     FileLocation place = {}; ///< The location of the first occurrence.
     QString firstTime = {};
     LogEvent last = {};
     /// The last pause between two occurrences in seconds, or 0 if all came in one burst.
     qint64 interval = 0;
+    qint64 previousInterval = 0; ///< The pause before that one.
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
     /// Returns the last message and its innermost cause in one line, without passwords.
@@ -22,16 +24,20 @@ struct LoggedError {
     bool operator==(const LoggedError &) const = default;
 };
 
-/// Counts `event` in the entry of `errors` that has the same `known` row. Unknown errors share an
-/// entry if their messages differ only in numbers and IDs. If there are too many different ones,
-/// the one that has been absent longest is dropped.
+/// Returns a text from a log as one line of limited length, with its passwords masked.
+QString quoteLogText(QString text);
+
+/// Counts `event` in the entry of `errors` that has the same `known` row and artifact. Unknown
+/// errors share an entry if their messages differ only in numbers and IDs. If there are too many
+/// different ones, the rarest is dropped.
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event);
 
 /// Times of a server's run, in the seconds of secondsOfLogTime().
 struct RunTimes {
     /// The end of the start. It is 0 if the log begins later, and empty while the server starts.
     std::optional<qint64> started;
-    qint64 now = 0; ///< The present time, or the time of the last line of a copied log.
+    qint64 now = 0;           ///< The present time, or the time of the last line of a copied log.
+    bool areStoresUp = false; ///< True if the server has logged that its stores are connected.
 };
 
 /// Returns the issue for `error`, with its first and last time. An error that has ended is only a

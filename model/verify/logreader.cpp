@@ -184,7 +184,7 @@ void LogReader::beginFile(const QString &file, const LogEventTaker &take)
 {
     for (const LogEvent &event : pending())
         take(event);
-    *this = LogReader(m_mayTell);
+    *this = LogReader(m_filter);
     m_file = file;
 }
 
@@ -239,7 +239,7 @@ void LogReader::takeLine(std::string_view line, const LogEventTaker &take)
     if (const std::optional<LogHead> head = headOf(bare.text)) {
         if (m_isWanted)
             take(waiting());
-        m_isWanted = m_firstLine == 0 || m_mayTell == nullptr || m_mayTell(*head);
+        m_isWanted = m_firstLine == 0 || m_filter == nullptr || m_filter(*head);
         m_firstLine = m_lines;
         m_first = bare.text;
         m_more.clear();

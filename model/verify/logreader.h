@@ -54,8 +54,8 @@ using LogEventTaker = std::function<void(const LogEvent &)>;
 /// Memory use is bounded, because only the beginning of a long line or event is kept.
 class LogReader {
 public:
-    /// Events that `mayTell` rejects are skipped, except the first and the last one.
-    explicit LogReader(LogFilter mayTell = nullptr) : m_mayTell(mayTell) {}
+    /// Events that `filter` rejects are skipped, except the first and the last one.
+    explicit LogReader(LogFilter filter = nullptr) : m_filter(filter) {}
 
     /// Passes the pending events to `take`, and starts at line 1 of `file`. The product rotates its
     /// log between events, so no event spans two files (facts: logs, file).
@@ -81,7 +81,7 @@ private:
     LogEvent waiting() const;
     void noteContainer(std::string_view container);
 
-    LogFilter m_mayTell;
+    LogFilter m_filter;
     QString m_file;
     qint64 m_lines = 0;
     std::string m_rest; ///< The beginning of an incomplete line.

@@ -86,7 +86,6 @@ void otherHost(const VerdictInput &c)
 /// Reports a node that the others have lost although it was not seen to stop.
 void memberLost(const VerdictInput &c)
 {
-    constexpr qint64 kClockToleranceSeconds = 30;
     const std::optional<ProcessObservation> process = c.process();
     if (!c.isDown() || c.facts().stopped.isKnown() || (process && !process->isRunning))
         return;
@@ -95,8 +94,7 @@ void memberLost(const VerdictInput &c)
     });
     const LogFact &loss = c.links.leaving(witness, c.index)->fact;
     const QString time = loss.time.left(kLogTimeLength);
-    if (process || secondsOfLogTime(c.facts().last.time) >
-                       secondsOfLogTime(loss.time) + kClockToleranceSeconds)
+    if (process)
         c.add(
             loss.place,
             Text::tr("The other nodes lost this server at %1, although it kept running").arg(time),

@@ -24,7 +24,7 @@ public:
     LogFacts facts() const;
 
 private:
-    LogReader m_reader{mayTell};
+    LogReader m_reader{mayContainFact};
     LogFacts m_facts;
 };
 

@@ -36,7 +36,7 @@ void sparkMissing(const VerdictInput &c)
 }
 
 /// Only the leader runs Spark's client, so this needs the logs of all analyzers that are not down.
-/// The first of them has the issue.
+/// The issue is reported on the first of them.
 void sparkUnusable(const VerdictInput &c)
 {
     if (!isAnalyzer(c))
@@ -112,7 +112,7 @@ void haTwoActive(const VerdictInput &c)
               Text::tr("Compare domain and members, then restart one of them"));
 }
 
-/// The first receiver that is not down has this issue.
+/// Reports a pair without an active receiver, on the first receiver that is not down.
 void haNoneStores(const VerdictInput &c)
 {
     const auto isReceiverUp = [](const VerdictInput &node) {
@@ -132,7 +132,7 @@ void haDisconnected(const VerdictInput &c)
     const auto isAway = [](const VerdictInput &node) {
         return isHaWorker(node) && (node.isDown() || node.isStarting());
     };
-    if (!isHaWorker(c) || c.anyNode(isAway)) // That receiver has the issue.
+    if (!isHaWorker(c) || c.anyNode(isAway)) // The absent receiver is reported instead.
         return;
     for (const auto &[peer, fact] : c.facts().haPeers.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)

@@ -17,7 +17,8 @@ void logMissing(const VerdictInput &c)
 {
     if (!c.nodes[c.index])
         c.add({}, Text::tr("Log missing: %1").arg(c.nodes[c.index].error().text()),
-              Text::tr("Choose its log with --logs %1=FILE").arg(c.node().id));
+              c.process() ? Text::tr("Check where log4j.properties sends the log")
+                          : Text::tr("Choose its log with --logs %1=FILE").arg(c.node().id));
 }
 
 void logEmpty(const VerdictInput &c)
@@ -31,7 +32,7 @@ void logEmpty(const VerdictInput &c)
 void logCut(const VerdictInput &c)
 {
     if (c.hasFacts() && !c.facts().run.isKnown())
-        c.add(c.facts().any.place,
+        c.add(c.facts().first.place,
               Text::tr("Cluster members and roles are not verified, because the log does not "
                        "reach back to the start of the server"),
               c.process()

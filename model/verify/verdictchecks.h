@@ -33,7 +33,7 @@ struct VerdictInput {
     std::optional<ProcessObservation> process() const { return processes.value(index); }
     /// Returns the facts of the node's log. Without a log, none of them is known.
     const LogFacts &facts() const;
-    bool hasFacts() const { return facts().any.isKnown(); }
+    bool hasFacts() const { return facts().first.isKnown(); }
     bool isDown() const { return links.isDown(index); }
     bool isLive() const { return links.isLive(index); }
     bool isStarting() const;

@@ -1,10 +1,11 @@
 # The part of "status" that the option --observe adds: the evidence from which DAS Setup diagnoses a node. These functions run as the
 # owner of the installation folder. model/cluster/clusterstate.cpp and remotelog.cpp read their output.
 
-# The newest part of a log is sent completely. Of the part before it, only the lines with one of the --log-texts are sent.
+# The newest part of a log is sent completely. Of the part before it, only the lines with one of the --log-texts are sent,
+# each with the line before it, which may be the first line of its event.
 recent_log_bytes=4194304
 max_log_bytes=2147483648
-max_fact_lines=20000
+max_fact_lines=50000
 
 # Prints "INODE SIZE TIME PATH" for the log and then for its rotated files, newest first (facts: logs, file).
 list_logs() {
@@ -39,7 +40,7 @@ print_bytes() { # FILE FROM TO
 
 print_log_part() { # FROM RECENT SIZE PATH
     if [ "$2" -gt "$1" ]; then
-        print_bytes "$4" "$1" "$2" | grep -a -n -F -e "$log_texts" | tail -n "$max_fact_lines" | sed 's/^/log_fact=/'
+        print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$log_texts" | tail -n "$max_fact_lines" | sed 's/^/log_fact=/'
         report log_skipped "$(print_bytes "$4" "$1" "$2" | wc -l)"
     fi
     # The added line break ends the last line, which the server may still be writing. DAS Setup removes it again.
@@ -59,11 +60,8 @@ print_unread_log() {
     done <<UNREAD
 $unread_logs
 UNREAD
-    read -r inode size changed_at _ <<NEWEST
-$logs
-NEWEST
-    report log_cursor "$inode:$size"
-    report log_age "$((now - changed_at))"
+    # Just after a rotation, the newest file is empty and its time is not that of the last line.
+    say "$logs" | awk -v now="$now" 'NR == 1 { print "log_cursor=" $1 ":" $2 } $2 > 0 { printf "log_age=%d\n", now - $3; exit }'
 }
 
 # Prints the ports on which the process listens, in hexadecimal. Prints nothing if its open files cannot be read.
@@ -119,6 +117,7 @@ print_observations() {
     server=$(server_process)
     if [ -n "$server" ]; then
         report server_age "$((now - $(stat -c %Y -- "$server_home/wso2carbon.pid")))"
+        ! grep -q -s '^State:.T (stopped)' "/proc/$server/status" || report suspended yes
         print_open_ports "$server"
         print_ended_executors
     fi

@@ -3,6 +3,7 @@
 
      signs           The event, including its stack trace, must contain one of these texts. "|" separates them.
      also            The event must contain this text too.
+     subject-after   The word after this text names an artifact. Each artifact gets its own issue.
      logger          Only events of this class match. Without it, only events of level WARN or higher match.
      until-started   The row matches only until the server has completed its start.
      kind            Decides for how long the error counts. ErrorKind in model/verify/knownerrors.h describes the values.
@@ -46,7 +47,7 @@
            means="The script for MySQL 5.6 does not work on this server"
            cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
     <!-- wso2/product-iots#831, wso2/product-is#15672 -->
-    <error id="database.pool" signs="Pool empty. Unable to fetch a connection"
+    <error id="database.pool" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
            cure="Increase maxActive of the datasource and max_connections of the database"/>
     <error id="database.row-size" signs="Row size too large"
@@ -72,10 +73,10 @@
     <error id="database.name-too-long" signs="ORA-00972"
            means="A table name is too long for this version of Oracle"
            cure="Use Oracle 12.2 or later"/>
-    <error id="database.sessions" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
+    <error id="database.sessions" kind="connection" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
            means="The database server has too many connections"
            cure="Increase Oracle's parameter PROCESSES"/>
-    <error id="database.connections" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
+    <error id="database.connections" kind="connection" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
            means="The database server has too many connections"
            cure="Increase max_connections. Each node uses about 50 for each database"/>
     <error id="database.url-options" signs="Unknown database '" also="=true'"
@@ -90,7 +91,7 @@
     <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
            means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
            cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
-    <error id="database.unreachable" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
+    <error id="database.unreachable" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
            cure="Check address, port and firewall. Run das-setup test on this node"/>
     <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
@@ -154,13 +155,13 @@
     <error id="store.hbase-definition" signs="Failed to initialize HBase configuration"
            means="The HBase datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
-    <error id="store.hbase" signs="Error establishing connection to HBase instance|Error checking existence of table"
+    <error id="store.hbase" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
            means="HBase cannot be reached"
            cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node"/>
     <error id="store.hdfs-definition" signs="Failed to initialize HDFS configuration"
            means="The HDFS datasource is not valid"
            cure="Compare it with the plan: das-setup diff"/>
-    <error id="store.hdfs" signs="Error establishing connection to HDFS instance"
+    <error id="store.hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
            means="HDFS cannot be reached"
            cure="Check the NameNode's name and port. Run das-setup test on this node"/>
     <error id="store.class" signs="Error in creating analytics record store with name"
@@ -191,7 +192,7 @@
     <error id="registry.mount-instance" signs="The instance identifier was not specified for the mount"
            means="A mount has no registry instance and is ignored"
            cure="Compare registry.xml with the plan: das-setup diff"/>
-    <error id="registry.transaction" signs="Failed to start new registry transaction"
+    <error id="registry.transaction" kind="connection" signs="Failed to start new registry transaction"
            means="The registry cannot use its database"
            cure="Read the cause below this line"/>
     <error id="users.together" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
@@ -281,7 +282,7 @@
     <!-- wso2/puppet-apim#49 (facts: databases, refused writes) -->
     <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
            means="The database refused a write, and the record store does not log the reason"
-           cure="Run das-setup test, which checks the privileges and the server's settings"/>
+           cure="Run das-setup test, which checks the privileges and the server's settings. If it passes, compare rdbms-config.xml with the original file"/>
     <error id="spark.mode" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
            means="The value of carbon.spark.master is not valid in this version"
            cure="Set it to local in DAS 3.0.x, to carbon in later versions"/>
@@ -350,10 +351,10 @@
     <error id="sync.directory" signs="Error while attempting to create the directory"
            means="The folder in the Subversion repository could not be created"
            cure="Check the user's permission to commit with das-setup test"/>
-    <error id="sync.checkout" signs="Error while checking out or updating artifacts from the SVN"
+    <error id="sync.checkout" kind="connection" signs="Error while checking out or updating artifacts from the SVN"
            means="Artifacts could not be checked out from Subversion"
            cure="Test the user with das-setup test. After a conflict, empty deployment/server and restart the server"/>
-    <error id="sync.commit" signs="Error while committing artifacts to the SVN"
+    <error id="sync.commit" kind="connection" signs="Error while committing artifacts to the SVN"
            means="Artifacts could not be committed to Subversion"
            cure="Check the user's permission to commit with das-setup test"/>
     <error id="sync.start" signs="Error while initializing a deployment synchronizer"
@@ -362,7 +363,7 @@
     <error id="sync.half-checkout" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="NullPointerException"
            means="The synchronizer fails at every run, probably because its first checkout was interrupted"
            cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
-    <error id="sync.cycle" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="failed"
+    <error id="sync.cycle" kind="connection" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="failed"
            means="A run of the deployment synchronizer failed"
            cure="Read the cause below this line"/>
     <error id="sync.unversioned" severity="warning" logger="SVNBasedArtifactRepository" signs="Unversioned file problem. Retrying"
@@ -395,13 +396,13 @@
            means="A stream was removed before its event receiver"
            cure="If you have removed both, or have cancelled a test event, nothing needs to be done"/>
     <!-- wso2/product-iots#1009, wso2/product-apim#2956 -->
-    <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId"
+    <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
            means="Events are dropped, because their stream is not deployed on this node"
            cure="Deploy the stream on this node, in the version that the publisher sends"/>
     <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event"
            means="Events are dropped, because they do not match their stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
-    <error id="events.no-store" kind="permanent" signs="Unable to deploy the event store"
+    <error id="events.no-store" kind="permanent" signs="Unable to deploy the event store" subject-after="event store:"
            means="The events of a stream are not stored, because its event store could not be deployed"
            cure="Read the cause below this line, and deploy the file in deployment/server/eventsink again"/>
     <error id="events.not-processed" kind="traffic" signs="Error processing event|Error in dispatching events"
@@ -415,7 +416,7 @@
            means="This node cannot sign in at the receiver in this line, so its events do not arrive there"
            cure="Check that receiver's address, certificate and password in the file in deployment/server/eventpublishers"/>
     <!-- wso2/carbon-analytics#386 -->
-    <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed"
+    <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed" subject-after="CApp :"
            means="A Carbon application failed to deploy, and the server has removed its artifacts again"
            cure="Read the error above this line, correct the application, and deploy it again"/>
 </known-errors>

@@ -165,6 +165,13 @@ private slots:
         QCOMPARE(watch.exitCode(), int(ExitIssuesFound));
     }
 
+    void suspended_server_is_an_error()
+    {
+        QCOMPARE(::kill(pid_t(m_server->processId()), SIGSTOP), 0);
+        QTRY_VERIFY_WITH_TIMEOUT(createMonitor()->refresh().nodes[0].hasIssue("start.suspended"_L1),
+                                 120'000);
+    }
+
     void host_reports_ports_and_disk()
     {
         const auto monitor = createMonitor();
@@ -289,6 +296,16 @@ private slots:
             expected.last = facts.last;
             QVERIFY(facts == expected);
         }
+    }
+
+    void lasting_error_is_found_in_the_older_part_of_a_large_log()
+    {
+        const QByteArray noise =
+            test::logLine(u"2016-09-21 12:30:00,000"_s, u"INFO"_s, u"a.B"_s, QString(1000, u'x'));
+        append(logFile(), errorLine(u"Error in executing task"_s) +
+                              "java.lang.IllegalStateException: SparkContext has been shutdown\n" +
+                              noise.repeated(5000));
+        QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("spark.stopped"_L1));
     }
 
     void nodes_that_share_a_path_are_not_on_this_computer()

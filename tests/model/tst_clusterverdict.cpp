@@ -331,6 +331,19 @@ private slots:
         QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList{u"dashboard member.down"_s});
     }
 
+    void stopped_node_is_reported_once_before_its_peers_have_noticed()
+    {
+        LogCluster cluster(sevenNodes());
+        cluster.start(u"dashboard"_s);
+        for (const NodePlan &node : sevenNodes().nodes.first(6))
+            cluster.start(node.id);
+        for (const NodePlan &node : sevenNodes().nodes.first(5)) // They have started together.
+            cluster.replaceInLog(node.id, "Member joined", "x");
+        cluster.add(u"dashboard"_s, u"INFO"_s, u"a.CarbonServerManager"_s, u"Halting JVM"_s);
+        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)),
+                 QStringList{u"dashboard start.stopped"_s});
+    }
+
     void missing_log_is_reported_only_on_its_own_node()
     {
         const ClusterPlan plan = sevenNodes();
@@ -426,6 +439,7 @@ private slots:
             << outage << QList<int>{1, 1, 60} << Severity::Warning;
         QTest::newRow("twice, months apart")
             << outage << QList<int>{90000, 4000} << Severity::Warning;
+        QTest::newRow("twice, hours apart") << outage << QList<int>{480, 600} << Severity::Warning;
         QTest::newRow("until a restart")
             << u"SparkContext has been shutdown"_s << QList<int>{90000} << Severity::Error;
         QTest::newRow("during a restart of a peer")
@@ -450,6 +464,21 @@ private slots:
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues[0].severity, severity);
         QVERIFY2(issues[0].detail.contains("at 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
+    }
+
+    void lost_connection_during_the_start_stays_only_if_the_stores_are_down()
+    {
+        LogCluster cluster(sevenNodes());
+        cluster.startAll();
+        cluster.replaceInLog(u"dashboard"_s, "WSO2 Carbon started", "x");
+        cluster.add(u"dashboard"_s, u"ERROR"_s, u"a.B"_s, u"Communications link failure"_s);
+        cluster.add(u"dashboard"_s, u"INFO"_s, u"a.StartupFinalizerServiceComponent"_s,
+                    u"WSO2 Carbon started in 42 sec"_s);
+        cluster.wait(1000h);
+        cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
+        QCOMPARE(verdictsOf(sevenNodes(), cluster).last().issues.at(0).severity, Severity::Warning);
+        cluster.replaceInLog(u"dashboard"_s, "Current Node Data Purging", "x");
+        QCOMPARE(verdictsOf(sevenNodes(), cluster).last().issues.at(0).severity, Severity::Error);
     }
 
     void error_during_the_start_stays_unless_it_only_cost_events()

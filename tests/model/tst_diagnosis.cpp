@@ -124,8 +124,10 @@ private slots:
         });
         addRow("not installed", "stopped", "error node.not-installed",
                [](NodeState &node) { node = {.node = node.node, .observedAt = kNow}; });
-        addRow("new process, old log", "starting", "warning start.unfinished",
-               [](NodeState &node) { node.serverAge = 20; });
+        addRow("new process, old log", "starting", "warning start.unfinished", [](NodeState &node) {
+            node.serverAge = 20;
+            node.openPorts->clear();
+        });
         addRow("new process with a first line", "starting", "warning start.unfinished",
                [](NodeState &node) {
                    node.serverAge = 2;
@@ -137,7 +139,7 @@ private slots:
         addRow("rotated log", "running", "warning log.cut", [](NodeState &node) {
             const LogFact last = node.log->last;
             node.log = LogFacts();
-            node.log->any = node.log->last = last;
+            node.log->first = node.log->last = last;
         });
         addRow("closed port", "running", "error port.closed",
                [](NodeState &node) { node.openPorts->removeOne(9611); });

@@ -391,6 +391,7 @@ const Sample kSamples[] = {
      "SSLException: hostname in certificate didn't match: <localhost> != <das1>"},
     {"dashboard.certificate", "INFO", "a.BasicHttpFetcher", "",
      "CertificateException: No subject alternative names present"},
+    {"events.stream-removed", "ERROR", "a.B", "DAS_SETUP_TEST.xml cannot be found"},
     {"events.denied", "ERROR", "a.Authenticator", "wrong userName or password"},
     {"events.stream-removed", "ERROR", "a.EventStreamListenerImpl",
      "Exception occurred while un-deploying the Event receiver configuration files"},
@@ -581,16 +582,28 @@ private slots:
         QCOMPARE(facts.unknownErrors[1].place.line, 3);
     }
 
-    void failed_event_store_is_forgotten_once_it_is_deployed()
+    void each_failed_event_store_is_reported_until_it_is_deployed()
     {
         const char *deployer = "a.AnalyticsEventStoreDeployer";
-        const QByteArray failed =
-            lineOf("ERROR", deployer, u"Unable to deploy the event store: A.xml"_s);
-        const QString deployed = u"Deployed successfully analytics event store: "_s;
-        QCOMPARE(factsOf(failed + lineOf("INFO", deployer, deployed + u"B.xml"_s)).errors.size(),
-                 1);
-        QCOMPARE(factsOf(failed + lineOf("INFO", deployer, deployed + u"A.xml"_s)).errors.size(),
-                 0);
+        const QString failed = u"Unable to deploy the event store: "_s;
+        const QByteArray log = lineOf("ERROR", deployer, failed + u"BIG_A.xml"_s) +
+                               lineOf("ERROR", deployer, failed + u"A.xml"_s);
+        QCOMPARE(factsOf(log).errors.size(), 2);
+        const LogFacts facts =
+            factsOf(log + lineOf("INFO", deployer,
+                                 u"Deployed successfully analytics event store: A.xml"_s));
+        QCOMPARE(facts.errors.size(), 1);
+        QCOMPARE(facts.errors[0].signature, u"BIG_A.xml"_s);
+    }
+
+    void flood_of_different_errors_does_not_hide_a_repeated_one()
+    {
+        QByteArray log = lineOf("ERROR", "a.B", u"again"_s).repeated(2);
+        for (int i = 1; i < 100; ++i)
+            log += lineOf("ERROR", "a.B", QString(i, u'x'));
+        const LogFacts facts = factsOf(log);
+        QCOMPARE(facts.unknownErrors.size(), 20);
+        QCOMPARE(facts.unknownErrors[0].count, 2);
     }
 
     void repeated_error_is_merged_with_first_line_and_last_text()
@@ -620,6 +633,13 @@ private slots:
         QTest::newRow("upper case") << u"PASSWORD:s3cret"_s;
         QTest::newRow("quoted") << u"\"password\": \"s3cret\""_s;
         QTest::newRow("with a comma") << u"password=s3,s3cret"_s;
+        QTest::newRow("Spark option") << u"OPTIONS (user \"u\", password \"s3cret\")"_s;
+        QTest::newRow("Oracle URL") << u"jdbc:oracle:thin:u/s3cret@h:1521:x"_s;
+        QTest::newRow("element") << u"<password>s3cret</password>"_s;
+        QTest::newRow("braces") << u"jdbc:sqlserver://h;pwd={a;s3cret}"_s;
+        QTest::newRow("slash") << u"http://u:a/s3cret@h/r"_s;
+        QTest::newRow("key") << u"secretKey=s3cret"_s;
+        QTest::newRow("header") << u"Authorization: Basic s3cret"_s;
         QTest::newRow("cut") << QString(185, u'x') + u"://u:s3cret-and-longer@h/r"_s;
     }
     void passwords_are_not_quoted()

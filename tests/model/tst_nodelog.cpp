@@ -329,8 +329,8 @@ private slots:
         const LogFacts facts = factsOf(log);
         QVERIFY(facts.members.size() < 5'000);
         QVERIFY(facts.waitingTasks.size() < 5'000);
-        QVERIFY(facts.heard.size() < 500);
-        QCOMPARE(facts.heard.last(), u"19999"_s);
+        QVERIFY(facts.receivedRequestIds.size() < 500);
+        QCOMPARE(facts.receivedRequestIds.last(), u"19999"_s);
     }
 
     /// 200 MB as a busy node writes them; a tenth of it stack traces.
