@@ -11,7 +11,7 @@ Command wizardCommand()
         u"das-setup-wizard"_s,
         Text::tr("Sets up a cluster of WSO2 DAS or EI Analytics."),
         {},
-        {u"das-setup-wizard orders.dasplan"_s, u"das-setup-wizard orders.dasplan --page topology"_s,
+        {u"das-setup-wizard orders.dasplan"_s, u"das-setup-wizard orders.dasplan --page review"_s,
          u"das-setup-wizard orders.dasplan --screenshots pictures"_s},
         {{u"--page"_s, OptionKind::Text, Text::tr("Page to open: %1.").arg(stepIds().join(u", "_s)),
           u"ID"_s, Completion::oneOf(stepIds)},

@@ -13,6 +13,5 @@ XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLAT
     build/release/app/das-setup-wizard "$work/sample/sample.dasplan" --screenshots "$work/pictures"
 
 mkdir -p "$folder"
-for picture in topology nodes changes; do
-    cp "$work/pictures/"*"-$picture.png" "$folder/$picture.png"
-done
+cp "$work/pictures/"*-review.png "$folder/topology.png"
+cp "$work/pictures/"*-nodes.png "$folder/nodes.png"

@@ -42,7 +42,6 @@ add_library(das_wizard STATIC
     diagram/diagramview.cpp
     diagram/plandrawing.cpp
     diagram/selectionpanel.cpp
-    diagram/topologypage.cpp
     eventstore/eventstorepage.cpp
     eventstore/hadoophosts.cpp
     eventstore/hostsmodel.cpp
@@ -52,7 +51,6 @@ add_library(das_wizard STATIC
     look/desktoplook.cpp
     look/grid.cpp
     look/icons.cpp
-    nodes/addrangepopover.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp
@@ -72,7 +70,6 @@ add_library(das_wizard STATIC
     product/packinspection.cpp
     product/packview.cpp
     review/changesjob.cpp
-    review/changespage.cpp
     review/changesummary.cpp
     review/changesview.cpp
     review/changetexts.cpp
@@ -81,10 +78,8 @@ add_library(das_wizard STATIC
     review/diffview.cpp
     review/passwordchange.cpp
     review/plannedchanges.cpp
+    review/reviewpage.cpp
     review/worddiff.cpp
-    runbook/commandblock.cpp
-    runbook/runbookpage.cpp
-    runbook/steprow.cpp
     session/deploymentstate.cpp
     session/derivedvalues.cpp
     session/planrecovery.cpp

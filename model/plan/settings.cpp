@@ -87,7 +87,7 @@ constexpr Setting kPlanSettings[]{
     {.key = "name"_L1,
      .accessor = kPlainFieldAccessor<&ClusterPlan::name>,
      .presence = OmittedIfDefault,
-     .label = QT_TRANSLATE_NOOP("das", "Cluster na&me"),
+     .label = QT_TRANSLATE_NOOP("das", "Cluster n&ame"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Names the plan file, the folder of the bundles and the cluster domain.")},
     {.key = "product"_L1, .accessor = kPlainFieldAccessor<&ClusterPlan::product>},
@@ -245,7 +245,7 @@ constexpr Setting kSyncSettings[]{
     {.key = "autoCommitNode"_L1,
      .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::autoCommitNode>,
      .presence = RequiredForHBaseOrSvn,
-     .label = QT_TRANSLATE_NOOP("das", "No&de that commits"),
+     .label = QT_TRANSLATE_NOOP("das", "Committing no&de"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
                                       "artifacts here; other nodes do not commit them.")},
     {.key = "clientJars"_L1,

@@ -54,6 +54,12 @@ QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan)
     return servers;
 }
 
+bool hasTableScripts(const ClusterWork &work)
+{
+    return work.profile != nullptr &&
+           !readTableScripts(work).value_or(TableScriptsByPath()).isEmpty();
+}
+
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const CancelCheck &isCancelled)
 {
     const Result<TableScriptsByPath> scripts = readTableScripts(work);

@@ -17,6 +17,9 @@ struct PreparedDatabases {
 /// administrator must do it. Each list entry is a copy of the plan with only that one server.
 QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
+/// Returns true if the product pack can be read and contains scripts that create tables.
+bool hasTableScripts(const ClusterWork &work);
+
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
 /// servers on which only an administrator can do this. Fails if the product's zip file cannot be
 /// read, a database operation fails or the call is cancelled.

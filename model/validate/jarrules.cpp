@@ -95,7 +95,7 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
         const JarSource &source = connection.type->recommendedDriver;
-        return manualFix(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
+        return manualFix(Text::tr("Download %1 (%2) with --fetch-jars")
                              .arg(source.name, source.mavenCoordinates));
     }
     return {Text::tr("Use %1").arg(jar->path),
@@ -123,8 +123,7 @@ Fix missingSvnClientFix(const RuleInput &input)
         const auto found =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
         if (found == jarsOnThisComputer.end())
-            return manualFix(
-                Text::tr("Get them with \"Download jars\", or with bundle --fetch-jars"));
+            return manualFix(Text::tr("Download them with --fetch-jars"));
         jars.append(found->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),

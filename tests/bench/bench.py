@@ -202,7 +202,7 @@ class Bench:
             return self.cost(typing, self.cluster(700), "changes")
 
         self.row("the page Changes, 700 nodes", changes, diff=lambda: self.cost(self.programs[0], "diff", self.cluster(700)))
-        pages = ["changes", "write", "topology", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]  # later keys spoil the plan
+        pages = ["review", "write", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]  # later keys spoil the plan
         runs = [subprocess.run([typing, self.cluster(200), *pages], env=self.environment, check=True, text=True,
                                stdout=subprocess.PIPE).stdout.split()[1::2] for _ in range(self.runs)]
         for page, times in zip(pages, zip(*runs)):

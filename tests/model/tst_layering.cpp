@@ -17,7 +17,7 @@ const QStringList kOrder = QStringLiteral(DAS_MODEL_FOLDERS " probe sandbox keyr
 
 /// The same of wizard/.
 const QStringList kWizardOrder =
-    u"look session steps widgets connections page product diagram review runbook cluster deploy "
+    u"look session steps widgets connections page product diagram review cluster deploy "
     "start databases eventstore nodes deploymentsync window"_s.split(u' ');
 
 QStringList sourcesBelow(const QString &folder)

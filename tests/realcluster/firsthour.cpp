@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxTyped = 4;
+constexpr int kMaxTyped = 5;
 constexpr int kDeploying = 600'000; ///< ms, on a busy machine
 
 } // namespace
@@ -37,24 +37,25 @@ private slots:
         driver().saveScreenshot(u"firsthour-"_s + QLatin1StringView(QTest::currentTestFunction()));
     }
 
-    void plan_needs_only_four_typed_values()
+    void plan_needs_only_five_typed_values()
     {
         QSettings().clear(); // no way to deploy was ever chosen
+        m_typist.replaceFocusedText(u"Pair"_s);
+        m_typist.tabTo(u"sourceEdit"_s);
         m_typist.replaceFocusedText(qEnvironmentVariable("DAS_PACK"));
         m_typist.simulatedUser().press(Qt::Key_M, Qt::AltModifier);
         QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
+        m_typist.advanceToPage(u"nodes"_s);
+        m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
+        m_typist.simulatedUser().press(Qt::Key_Return);
         m_typist.advanceToPage(u"databases"_s);
         m_typist.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_HOST"));
         m_typist.tabTo(u"mysqlPasswordEdit"_s);
         m_typist.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
+        m_typist.advanceToPage(u"review"_s);
         m_typist.simulatedUser().click(u"downloadJarsButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
                                  kDeploying);
-        m_typist.advanceToPage(u"nodes"_s);
-        m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
-        m_typist.simulatedUser().press(Qt::Key_Return);
-        m_typist.advanceToPage(u"deployment-synchronizer"_s);
-        m_typist.simulatedUser().press(Qt::Key_O, Qt::AltModifier); // "None"
         m_typist.advanceToPage(u"write"_s);
         QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
     }

@@ -156,7 +156,7 @@ private slots:
         QVERIFY_OK(driver.session().save(m_cluster.path(u"window.dasplan"_s)));
         QVERIFY(QDir(m_cluster.path(u"cache"_s)).removeRecursively());
         driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QVERIFY(driver.wizard().goToStep(u"changes"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         const PlannedChanges &changes = PlannedChanges::of(driver.session());
         QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                                   test::kBackgroundWorkTimeoutMs);

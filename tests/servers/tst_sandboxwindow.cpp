@@ -68,7 +68,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(user.sandbox().state() != SandboxRun::State::Starting,
                                  kSandboxTimeoutMs);
         QVERIFY2(user.sandbox().state() == SandboxRun::State::Open, qPrintable(user.bannerText()));
-        QCOMPARE(driver.step(), u"topology"_s);
+        QCOMPARE(driver.step(), u"review"_s);
 
         user.countedClick(u"testAllButton"_s);
         const QStringList servers{u"databases"_s, u"svn"_s};

@@ -29,7 +29,7 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxTyped = 9;
+constexpr int kMaxTyped = 10;
 constexpr int kRollingOut = 300'000; ///< ms, on a busy machine
 
 /// Names that the nodes know by DNS.

@@ -1,6 +1,5 @@
 #include "support/windowtexts.h"
 
-#include "runbook/commandblock.h"
 #include "widgets/chevronbutton.h"
 #include "widgets/elidedlabel.h"
 
@@ -82,16 +81,6 @@ QString textOf(const QWidget &widget)
     return {};
 }
 
-/// Returns whether `widget` is inside a widget that displays shell commands. Such text is not
-/// translated.
-bool isInCommandBlock(const QWidget &widget)
-{
-    const QWidget *parent = widget.parentWidget();
-    while (parent != nullptr && qobject_cast<const CommandBlock *>(parent) == nullptr)
-        parent = parent->parentWidget();
-    return parent != nullptr;
-}
-
 bool hasWordWrap(const QWidget &widget)
 {
     const auto *label = qobject_cast<const QLabel *>(&widget);
@@ -105,8 +94,7 @@ QList<WindowText> textsOf(QWidget &window)
     QList<WindowText> texts;
     for (QWidget *widget : visibleWidgets(window)) {
         TextCollector collector(*widget);
-        if (!isInCommandBlock(*widget))
-            collector.addText(textOf(*widget), u"text"_s);
+        collector.addText(textOf(*widget), u"text"_s);
         collector.addText(widget->toolTip(), u"tool tip"_s);
         collector.addText(widget->accessibleName(), u"name"_s);
         collector.addText(widget->accessibleDescription(), u"description"_s);

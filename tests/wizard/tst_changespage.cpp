@@ -36,8 +36,9 @@ public:
     }
     void openChanges()
     {
-        QVERIFY(driver.wizard().goToStep(u"changes"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         QTRY_COMPARE(changes().state(), PlannedChanges::State::Ready);
+        driver.click(u"showChangesButton"_s);
     }
     PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
 
@@ -154,7 +155,7 @@ private slots:
         QVERIFY(diff->toPlainText().contains(u"s3cret-of-mysql"_s));
         sample.driver.click(u"copyDiffButton"_s);
         QVERIFY(!QGuiApplication::clipboard()->text().contains(u"s3cret"_s));
-        QVERIFY(sample.driver.wizard().goToStep(u"topology"_s));
+        QVERIFY(sample.driver.wizard().goToStep(u"nodes"_s));
         QVERIFY(!check->isChecked());
         QVERIFY(!diff->toPlainText().contains(u"s3cret"_s));
     }
@@ -210,11 +211,11 @@ private slots:
         SampleWizard sample;
         sample.driver.session().update(u"pack"_s,
                                        [](ClusterPlan &plan) { plan.source = u"/no/such.zip"_s; });
-        QVERIFY(sample.driver.wizard().goToStep(u"changes"_s));
+        QVERIFY(sample.driver.wizard().goToStep(u"review"_s));
         QTRY_COMPARE(sample.changes().state(), PlannedChanges::State::NotPossible);
         QVERIFY(sample.changes().error().text().contains(u"/no/such.zip"_s));
         sample.driver.saveScreenshot(u"changes-no-pack"_s);
-        QCOMPARE(sample.driver.find<QPushButton>(u"goToCauseButton"_s)->text(), u"Go to Start"_s);
+        QCOMPARE(sample.driver.find<QPushButton>(u"goToCauseButton"_s)->text(), u"Go to Product"_s);
     }
 
     void page_renders_for_screenshots()

@@ -20,6 +20,7 @@
 #include <QRegularExpression>
 #include <QTest>
 #include <QThread>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
@@ -232,11 +233,10 @@ private slots:
         QTest::newRow("databases") << u"databases"_s << QStringList{u"databases"_s};
         QTest::newRow("event store")
             << u"event-store"_s << QStringList{u"zookeeper"_s, u"hbase"_s, u"hdfs"_s};
-        QTest::newRow("nodes") << u"nodes"_s << QStringList{u"hosts"_s};
         QTest::newRow("synchronizer") << u"deployment-synchronizer"_s << QStringList{u"svn"_s};
-        QTest::newRow("topology") << u"topology"_s
-                                  << QStringList{u"databases"_s, u"zookeeper"_s, u"hbase"_s,
-                                                 u"hdfs"_s,      u"svn"_s,       u"hosts"_s};
+        QTest::newRow("review") << u"review"_s
+                                << QStringList{u"databases"_s, u"zookeeper"_s, u"hbase"_s,
+                                               u"hdfs"_s,      u"svn"_s,       u"hosts"_s};
     }
     void ctrl_t_tests_the_connections_of_the_page()
     {
@@ -320,22 +320,36 @@ private slots:
         QCOMPARE(window.status(), u"Copied: max_connections = 2200"_s);
     }
 
-    void step_summaries_count_untested_and_failed_connections()
+    void failed_test_is_counted_everywhere_until_it_is_outdated()
     {
-        Window window(u"databases"_s,
-                      {mysqlTask(mysqlScript()), memberTask(u"zk1"_s, {{u"Session"_s}})});
-        for (const QString &step : {u"event-store"_s, u"topology"_s, u"write"_s})
-            window.goTo(step);
-        QCOMPARE(window.stepSummary(u"databases"_s), u"MySQL on 192.0.2.53"_s);
-        QCOMPARE(window.stepSummary(u"topology"_s), u"2 connections not tested"_s);
-        QCOMPARE(window.stepSummary(u"write"_s), u"Not deployed"_s);
-        window.goTo(u"topology"_s);
-        QCOMPARE(window.page()->status().state, StepState::NotVisited);
-        window.driver.click(u"testAllButton"_s);
-        QTRY_COMPARE(window.stepSummary(u"databases"_s), u"1 connection failed"_s);
-        QTRY_COMPARE(window.stepSummary(u"topology"_s), u"1 connection failed"_s);
-        QVERIFY(window.stepSummary(u"event-store"_s).startsWith("HBase"_L1));
+        Window window(u"event-store"_s,
+                      {memberTask(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
+        window.driver.session().markVisited(u"review"_s);
+        const QWidget *allIssues = window.driver.wizard().findChild<SidePanel *>()->issuesButton();
+        QCOMPARE(window.stepSummary(u"event-store"_s), u"Not tested"_s);
+        window.test();
+        QCOMPARE(window.stepSummary(u"event-store"_s), u"1 error"_s);
+        QCOMPARE(window.driver.reason(), u"1 error (you can continue)"_s);
+        QVERIFY(allIssues->accessibleDescription().startsWith(u"1 error"_s));
         QVERIFY(window.driver.isNextEnabled());
+        window.goTo(u"review"_s);
+        QVERIFY(window.driver.reason().startsWith(u"1 error"_s));
+
+        window.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
+        QTRY_COMPARE(window.stepSummary(u"event-store"_s), u"Test outdated"_s);
+        QTRY_VERIFY(allIssues->accessibleDescription().startsWith(u"0 errors"_s));
+    }
+
+    void enter_in_the_password_field_tests_again()
+    {
+        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
+        window.test();
+        auto *password = window.driver.find(u"mysqlPasswordEdit"_s);
+        password->setFocus();
+        QTest::keyClick(password, Qt::Key_Return);
+        QCOMPARE(window.driver.step(), u"databases"_s);
+        QCOMPARE(window.button(), u"Stop test"_s);
     }
 
     void test_warning_is_counted_with_the_field_warnings()
@@ -349,23 +363,12 @@ private slots:
                  before == 0 ? u"1 warning"_s : u"%1 warnings"_s.arg(before + 1));
     }
 
-    void footer_link_focuses_the_test_button()
-    {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.goTo(u"topology"_s);
-        window.goTo(u"write"_s);
-        window.page()->focusConnectionTestButton();
-        QCOMPARE(window.driver.step(), u"topology"_s);
-        window.driver.click(u"nextReason"_s);
-        QCOMPARE(QApplication::focusWidget(), window.driver.find(u"testAllButton"_s));
-    }
-
     void accessible_status_includes_the_test_result()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.test();
         QCOMPARE(window.driver.find(kStatus)->accessibleName(),
-                 window.status() + u" 1 connection failed"_s);
+                 window.status() + u" The test failed."_s);
         window.driver.fill(u"mysqlHostEdit"_s, u"db2"_s);
         QCOMPARE(window.driver.find(kStatus)->accessibleName(), window.status());
     }
@@ -440,27 +443,6 @@ private slots:
         QVERIFY(!window.driver.find(kButton)->isVisible());
         window.page()->testConnections();
         QCOMPARE(ConnectionTests::of(window.driver.session()).counts().runningCount, 0);
-    }
-
-    void host_name_problems_appear_as_node_issues()
-    {
-        QList<ProbeTask> tasks;
-        for (int i = 0; i < 9; ++i)
-            tasks.append(fakeProbeTask(u"hosts"_s, u"receiver%1"_s.arg(i), u"nodes/%1/ip"_s.arg(i),
-                                       {{u"Name"_s, i == 1 ? Warned : Passed,
-                                         u"resolves %1"_s.arg(i), u"Look into the hosts file"_s}}));
-        Window window(u"nodes"_s, tasks);
-        window.driver.click(u"testNamesButton"_s);
-        const auto told = [&window] {
-            QStringList texts;
-            for (const QLabel *label :
-                 window.driver.find(u"nodesFindings"_s)->findChildren<QLabel *>())
-                texts.append(label->text());
-            return texts.filter(u"resolves "_s);
-        };
-        QTRY_COMPARE(told(), QStringList{u"receiver1: resolves 1"_s});
-        QCOMPARE(window.stepSummary(u"nodes"_s), u"7 nodes"_s); // the nodes may know it
-        window.driver.saveScreenshot(u"nodes-tested"_s);
     }
 
     void results_are_scrolled_into_view()

@@ -41,7 +41,6 @@ ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeS
         report.target = task.target;
         report.status = statuses[i];
         report.summary = u"found %1"_s.arg(i);
-        report.duration = std::chrono::milliseconds(20);
         test.reports.append(report);
     }
     return test;
@@ -49,7 +48,7 @@ ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeS
 
 QString lineOf(const ConnectionRow &row)
 {
-    return QStringList{row.icon, row.statusText, row.title, row.text, row.duration}.join(u'|');
+    return QStringList{row.icon, row.statusText, row.title, row.text}.join(u'|');
 }
 
 } // namespace
@@ -67,17 +66,16 @@ private slots:
             << TestState::Untested << QList<ProbeStatus>() << QStringList();
         QTest::newRow("running: done, testing, waiting")
             << TestState::Running << QList{Passed}
-            << QStringList{u"ok|passed|A|found 0|20 ms"_s, u"running|testing|B|testing|"_s,
-                           u"todo|waiting|C|waiting|"_s};
+            << QStringList{u"ok|passed|A|found 0"_s, u"running|testing|B|testing"_s,
+                           u"todo|waiting|C|waiting"_s};
         QTest::newRow("stopped: the rest was not tested")
             << TestState::Stopped << QList{Passed}
-            << QStringList{u"ok|passed|A|found 0|20 ms"_s,
-                           u"skipped|skipped|B|not tested: stopped|"_s,
-                           u"skipped|skipped|C|not tested: stopped|"_s};
+            << QStringList{u"ok|passed|A|found 0"_s, u"skipped|skipped|B|not tested: stopped"_s,
+                           u"skipped|skipped|C|not tested: stopped"_s};
         QTest::newRow("done: warned, failed, skipped")
             << TestState::Done << QList{Warned, Failed, Skipped}
-            << QStringList{u"warning|warned|A|found 0|20 ms"_s, u"error|failed|B|found 1|20 ms"_s,
-                           u"skipped|skipped|C|found 2|"_s};
+            << QStringList{u"warning|warning|A|found 0"_s, u"error|failed|B|found 1"_s,
+                           u"skipped|skipped|C|found 2"_s};
     }
     void check_rows_show_the_state_of_each_check()
     {
@@ -115,12 +113,12 @@ private slots:
             return found;
         };
         QCOMPARE(lines(TestState::Done, {Passed, Passed, Skipped}),
-                 QStringList{u"ok|passed|ZooKeeper|zk1:2181: found 0; found 1|60 ms"_s});
+                 QStringList{u"ok|passed|ZooKeeper|zk1:2181: found 0; found 1"_s});
         QCOMPARE(lines(TestState::Done, {Passed, Warned, Failed}),
-                 (QStringList{u"warning|warned|ZooKeeper|zk1:2181: found 1|20 ms"_s,
-                              u"error|failed|ZooKeeper|zk1:2181: found 2|20 ms"_s}));
+                 (QStringList{u"warning|warning|ZooKeeper|zk1:2181: found 1"_s,
+                              u"error|failed|ZooKeeper|zk1:2181: found 2"_s}));
         QCOMPARE(lines(TestState::Running, {Passed}),
-                 QStringList{u"running|testing|ZooKeeper|zk1:2181, testing|"_s});
+                 QStringList{u"running|testing|ZooKeeper|zk1:2181, testing"_s});
     }
 
     void many_targets_are_summarised_as_a_count_data()
@@ -150,19 +148,6 @@ private slots:
         for (const ConnectionRow &row : rowsGroupedByServer(tests, 4))
             texts.append(row.text);
         QTEST(texts, "texts");
-    }
-
-    void durations_are_formatted_compactly_data()
-    {
-        QTest::addColumn<int>("ms");
-        QTest::addColumn<QString>("text");
-        QTest::newRow("milliseconds") << 38 << u"38 ms"_s;
-        QTest::newRow("seconds") << 3000 << u"3.0 s"_s;
-    }
-    void durations_are_formatted_compactly()
-    {
-        QFETCH(const int, ms);
-        QTEST(durationText(std::chrono::milliseconds(ms)), "text");
     }
 
     void database_that_the_user_may_not_create_is_not_offered()

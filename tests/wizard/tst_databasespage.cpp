@@ -220,7 +220,7 @@ void TestDatabasesPage::chosen_jar_sets_driver_jar_and_class()
     QCOMPARE(screen.session.plan().connection().driverJar, screen.dialogs.path);
     QCOMPARE(screen.session.plan().connection().driverClass, u"com.mysql.cj.jdbc.Driver"_s);
     QCOMPARE(screen.find<ElidedLabel>("databaseDriverLabel")->text(),
-             u"JDBC driver mysql-connector-java-8.0.33.jar, in jars"_s);
+             u"Driver: mysql-connector-java-8.0.33.jar"_s);
 }
 
 void TestDatabasesPage::cancelled_jar_dialog_changes_nothing()
@@ -510,7 +510,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     screen.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
     QTRY_COMPARE(tests.counts().runningCount, 0);
-    QTRY_COMPARE(screen.page->status().state, StepState::Warning);
+    QTRY_COMPARE(countIssues(screen.page->pageIssues()).errors, 1);
     QTRY_COMPARE(columnOf(screen, Column::StateColumn).first(), u"not tested"_s);
 
     // A change proves nothing.

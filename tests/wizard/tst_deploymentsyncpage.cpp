@@ -129,10 +129,9 @@ void TestDeploymentSyncPage::tab_visits_the_fields_from_top_to_bottom()
         if (stop->isVisible() && stop->isEnabled() && stop->focusProxy() == nullptr)
             names.append(stop->objectName());
     names.removeAll(QString());
-    QCOMPARE(
-        names.join(u' '),
-        u"svnRadio noSyncRadio svnUrlEdit appendTenantIdCheck "
-        "svnUserEdit svnPasswordEdit clientJarsList addClientJarButton committerBox downloadJarsButton"_s);
+    QCOMPARE(names.join(u' '),
+             u"svnRadio noSyncRadio svnUrlEdit appendTenantIdCheck "
+             "svnUserEdit svnPasswordEdit committerBox clientJarsList addClientJarButton"_s);
 }
 
 void TestDeploymentSyncPage::focus_field_finds_each_field_data()

@@ -163,7 +163,7 @@ private slots:
         sample.write();
         auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
         tabs->setCurrentIndex(1);
-        QVERIFY(sample.driver.wizard().goToStep(u"changes"_s));
+        QVERIFY(sample.driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(sample.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
         sample.driver.next();
         QCOMPARE(sample.driver.step(), u"write"_s);

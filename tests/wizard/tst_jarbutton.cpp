@@ -23,7 +23,7 @@ private slots:
         const QString file = driver.files().path(u"saved.dasplan"_s);
         QVERIFY_OK(driver.session().save(file));
         QVERIFY_OK(driver.session().open(file)); // only a new plan takes jars by itself
-        QVERIFY(driver.wizard().goToStep(u"databases"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY(
             !driver.session().packs().jars.jarByPlanPath.isEmpty()); // the first look is over
 

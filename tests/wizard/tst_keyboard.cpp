@@ -165,7 +165,7 @@ void TestKeyboard::tab_reaches_every_clickable_widget()
         }
     });
     QVERIFY2(unreached.isEmpty(), qPrintable(unreached.join(u'\n')));
-    QVERIFY2(reached > 150, qPrintable(QString::number(reached)));
+    QVERIFY2(reached > 120, qPrintable(QString::number(reached)));
 }
 
 void TestKeyboard::focus_is_visible_data()
@@ -200,7 +200,7 @@ void TestKeyboard::focus_is_visible()
     });
     unseen.removeDuplicates();
     QVERIFY2(unseen.isEmpty(), qPrintable(unseen.join(u'\n')));
-    QVERIFY2(seen > 150, qPrintable(QString::number(seen)));
+    QVERIFY2(seen > 120, qPrintable(QString::number(seen)));
 }
 
 } // namespace das

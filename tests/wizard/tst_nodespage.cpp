@@ -1,4 +1,3 @@
-#include "nodes/addrangepopover.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
 #include "page/planpage.h"
@@ -43,8 +42,8 @@ private slots:
     void single_value_is_pasted_into_the_current_cell();
     void copied_rows_can_be_pasted();
     void dragging_a_row_number_reorders_the_nodes();
-    void address_range_is_previewed_and_added();
-    void invalid_range_shows_an_error();
+    void range_in_a_cell_fills_the_rows_below();
+    void delete_clears_a_cell_and_keeps_its_node();
     void views_share_the_selection();
     void database_column_is_shown_only_when_nodes_have_databases();
     void issue_selects_its_cell_and_can_be_fixed();
@@ -295,53 +294,29 @@ void TestNodesPage::dragging_a_row_number_reorders_the_nodes()
     QCOMPARE(steps().count(), 1);
 }
 
-void TestNodesPage::address_range_is_previewed_and_added()
+void TestNodesPage::range_in_a_cell_fills_the_rows_below()
 {
-    m_driver->click(u"addByRangeButton"_s);
-    m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-28]"_s);
-    m_driver->fill(u"rangeNamesEdit"_s, u"indexer[3-6]"_s);
-    m_driver->find<QCheckBox>(u"rangeReceiverCheck"_s)->click(); // of the current node
-    m_driver->find<QCheckBox>(u"rangeIndexerCheck"_s)->click();
-    const auto *preview = m_driver->find<QTableView>(u"rangePreviewTable"_s)->model();
-    QCOMPARE(preview->rowCount(), 4);
-    QCOMPARE(preview->index(0, 0).data().toString(), u"indexer3"_s);
-    QCOMPARE(preview->index(0, 2).data().toString(), u"4001"_s);
-    QCOMPARE(preview->index(0, 4).data().toString(), u"same host as indexer2"_s);
-    QCOMPARE(preview->index(2, 4).data().toString(), u"new host"_s);
-    QCOMPARE(plan().nodes.size(), 7);
-    QCOMPARE(m_driver->find<QPushButton>(u"rangeAddButton"_s)->text(),
-             QCoreApplication::translate("das::AddRangePopover", "Add %n nodes", nullptr, 4));
-    auto *addresses = m_driver->find<QLineEdit>(u"rangeAddressesEdit"_s);
-    addresses->setFocus();
-    QTest::keyClick(addresses, Qt::Key_Return);
-    QCOMPARE(plan().nodes.size(), 11);
-    QCOMPARE(m_driver->step(), u"nodes"_s);
-    QCOMPARE(plan().nodes[7].hostName, u"indexer3.example.com"_s);
-    QCOMPARE(plan().nodes[7].roles, Roles(Role::Indexer));
-    QCOMPARE(table().selectedRows(), (QList<int>{7, 8, 9, 10}));
-    QVERIFY(!m_driver->find<AddRangePopover>(u"addRangePopover"_s)->isVisible());
+    table().goToCell(model().cell(5, NodeColumn::Address));
+    typeInto(u"10.0.0.[25-27]"_s);
+    QTRY_COMPARE(plan().nodes.size(), 8);
+    QCOMPARE(plan().nodes[4].ip, u"192.0.2.24"_s);
+    for (int i = 0; i < 3; ++i)
+        QCOMPARE(plan().nodes[5 + i].ip, u"10.0.0.%1"_s.arg(25 + i));
+    QCOMPARE(ids().last(), u"dashboard2"_s);
     QCOMPARE(steps().count(), 1);
+
+    table().goToCell(model().cell(0, NodeColumn::Address));
+    typeInto(u"10.0.0.[1-"_s);
+    QTRY_VERIFY(!m_driver->isNextEnabled());
+    QCOMPARE(plan().nodes[1].ip, u"192.0.2.21"_s);
 }
 
-void TestNodesPage::invalid_range_shows_an_error()
+void TestNodesPage::delete_clears_a_cell_and_keeps_its_node()
 {
-    m_driver->click(u"addByRangeButton"_s);
-    const auto *add = m_driver->find<QPushButton>(u"rangeAddButton"_s);
-    const auto *state = m_driver->find<QLabel>(u"rangeStateLabel"_s);
-    QVERIFY(!add->isEnabled());
-    m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-"_s);
-    QVERIFY(state->text().contains("is missing"_L1));
-    QVERIFY(!add->isEnabled());
-    m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-27]"_s);
-    QVERIFY(add->isEnabled());
-    m_driver->fill(u"rangeNamesEdit"_s, u"das[1-2]"_s);
-    QVERIFY(state->text().contains("2 names for 3 nodes"_L1));
-    QVERIFY(!add->isEnabled());
-    auto *names = m_driver->find<QLineEdit>(u"rangeNamesEdit"_s);
-    names->setFocus();
-    QTest::keyClick(names, Qt::Key_Escape);
-    QVERIFY(!m_driver->find<AddRangePopover>(u"addRangePopover"_s)->isVisible());
+    table().goToCell(model().cell(1, NodeColumn::Address));
+    QTest::keyClick(&table(), Qt::Key_Delete);
     QCOMPARE(plan().nodes.size(), 7);
+    QCOMPARE(plan().nodes[1].ip, QString());
 }
 
 void TestNodesPage::views_share_the_selection()
@@ -422,17 +397,16 @@ void TestNodesPage::empty_state_is_shown_only_without_nodes()
     QCOMPARE(ids(), QStringList{u"node1"_s});
     QVERIFY(!add->isVisible());
     QVERIFY(table().hasFocus());
+    table().selectRow(0);
     QTest::keyClick(&table(), Qt::Key_Delete);
     QVERIFY(add->isVisible());
 }
 
 void TestNodesPage::a_range_adds_two_hundred_nodes_with_unique_names()
 {
-    m_driver->click(u"addByRangeButton"_s);
-    m_driver->fill(u"rangeAddressesEdit"_s, u"10.0.0.[1-200]"_s);
-    m_driver->click(u"rangeAddButton"_s);
-    QCOMPARE(plan().nodes.size(), 207);
-    QCOMPARE(table().selectedRows().size(), 200);
+    table().goToCell(model().cell(6, NodeColumn::Address));
+    typeInto(u"10.0.0.[1-201]"_s);
+    QTRY_COMPARE(plan().nodes.size(), 207);
     const QStringList names = ids();
     QCOMPARE(QSet<QString>(names.cbegin(), names.cend()).size(), 207);
 }

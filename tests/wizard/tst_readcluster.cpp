@@ -99,8 +99,8 @@ private slots:
         QVERIFY(driver.session().filePath().isEmpty());
         QVERIFY(!driver.find(u"readClusterPopover"_s)->isVisible());
 
-        driver.click(u"readingTopologyButton"_s);
-        QCOMPARE(driver.step(), u"topology"_s);
+        driver.click(u"readingReviewButton"_s);
+        QCOMPARE(driver.step(), u"review"_s);
         QVERIFY(driver.wizard().goToStep(u"start"_s));
         QVERIFY(driver.find(u"reading"_s)->isVisible());
         driver.saveScreenshot(u"start-cluster-was-read"_s);
@@ -109,13 +109,6 @@ private slots:
         const QAbstractItemModel *left =
             driver.find<QAbstractItemView>(u"leftSettingsTable"_s)->model();
         QCOMPARE(left->rowCount(), 0); // all is as in the stock pack, or in the plan
-        const QAbstractItemModel *taken =
-            driver.find<QAbstractItemView>(u"takenSettingsTable"_s)->model();
-        QVERIFY(taken->rowCount() > 40);
-        QCOMPARE(taken->index(0, 0).data().toString(), u"the cluster domain"_s);
-        QCOMPARE(taken->index(0, 1).data().toString(), m_plan.cluster.domain);
-        QCOMPARE(taken->index(0, 2).data().toString(), u"all 7"_s);
-        QCOMPARE(taken->index(0, 3).data().toString(), u"axis2.xml"_s);
     }
 
     void parent_folder_adds_all_homes_in_it()

@@ -59,7 +59,7 @@ public:
     /// Opens the review, and stores the new contents of its files by "NODE/PATH".
     void review()
     {
-        QVERIFY(driver.wizard().goToStep(u"changes"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(changes().state() == PlannedChanges::State::Ready,
                                   qPrintable(changes().error().text()), kBackgroundWorkTimeoutMs);
         reviewed.clear();
@@ -120,10 +120,12 @@ public:
         }
         const auto opened = openHomes(paths);
         QVERIFY(opened);
-        ClusterPlan imported = importHomes(*opened).value().plan;
+        const ImportedCluster cluster = importHomes(*opened).value();
+        ClusterPlan imported = cluster.plan;
         for (NodePlan &node : imported.nodes) // The import has to guess some of the roles.
             node.roles = plan.node(node.id)->roles;
         driver.session().start(imported, true);
+        driver.session().setImportIssues(cluster.issues);
     }
 
     void changeDatabaseHost()
@@ -216,7 +218,11 @@ private slots:
         window.driver.session().setSecret(kDatabasePasswordName, u"db-mistyped"_s);
         window.review();
         window.driver.saveScreenshot(u"review-imported"_s);
+        const Issue otherDomain = window.driver.session().allIssues().value(0);
+        QCOMPARE(otherDomain.id, u"import.domain"_s);
+        QCOMPARE(otherDomain.where, u"nodes/5/id"_s);
         window.deployAsReviewed(way);
+        QCOMPARE(window.driver.session().importIssues().isEmpty(), way == "homes"_L1);
         QCOMPARE(window.reviewed.keys(), QStringList(u"indexer2"_s + kAxis2File));
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
     }

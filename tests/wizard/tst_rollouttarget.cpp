@@ -238,24 +238,17 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
     }
 
-    void deployed_plan_skips_the_runbook_and_offers_a_restore()
+    void reopened_plan_offers_to_undo_its_deployment()
     {
         WizardWithAnsible sample;
-        const auto nextSteps = [&sample] {
-            return sample.driver.wizard().page(u"next-steps"_s)->status();
-        };
         sample.givePasswords();
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes have joined the cluster"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(nextSteps().summary, u"Not needed"_s);
-        QCOMPARE(nextSteps().state, StepState::NotNeeded);
 
         // As after a restart.
         sample.driver.session().start({});
-        QVERIFY(nextSteps().state != StepState::NotNeeded);
         QVERIFY_OK(sample.driver.session().open(sample.path(u"sample.dasplan"_s)));
-        QCOMPARE(nextSteps().state, StepState::NotNeeded);
         QVERIFY(sample.driver.wizard().goToStep(u"write"_s));
         auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
         tabs->setCurrentIndex(1);
@@ -267,7 +260,6 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         tabs->setCurrentIndex(1);
         QTRY_COMPARE(sample.headline(), u"No deployment to undo"_s);
-        QVERIFY(nextSteps().state != StepState::NotNeeded);
     }
 
     void failure_names_the_node_and_next_resumes_there()

@@ -129,16 +129,16 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.deploymentSync = {};
         test::WizardDriver driver(plan);
-        QVERIFY(driver.wizard().page(u"topology"_s) != nullptr);
+        QVERIFY(driver.wizard().page(u"review"_s) != nullptr);
         QVERIFY(driver.wizard().goToStep(u"databases"_s));
         const auto *next = driver.find<QAbstractButton>(u"nextButton"_s);
         QCOMPARE(next->text(), u"&Next"_s);
         driver.fill(u"mysqlPasswordEdit"_s, u"secret"_s);
         QTRY_COMPARE(next->text(), u"Review pla&n"_s);
         driver.next();
-        QCOMPARE(driver.step(), u"topology"_s);
+        QCOMPARE(driver.step(), u"review"_s);
         QCOMPARE(next->text(), u"&Next"_s);
-        QVERIFY(driver.session().isVisited(u"nodes"_s));
+        QVERIFY(driver.session().isVisited(u"event-store"_s));
     }
 
     void next_visits_every_page_in_order()
@@ -267,7 +267,7 @@ private slots:
         driver.goToEnd();
         auto *list = driver.find<StepList>(u"stepList"_s);
         list->setFocus();
-        list->setCurrentIndex(list->model()->index(2, 0));
+        list->setCurrentIndex(list->model()->index(1, 0));
         QCOMPARE(driver.step(), u"e"_s);
         QTest::keyClick(list, Qt::Key_Return);
         QCOMPARE(driver.step(), u"b"_s);

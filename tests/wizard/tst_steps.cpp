@@ -31,7 +31,7 @@ QList<Step> someSteps()
              .status = {.summary = u"1 error"_s, .state = StepState::Error},
              .isReachable = true,
              .isCurrent = true},
-            {.id = u"changes"_s, .title = u"Changes"_s, .section = StepSection::Review}};
+            {.id = u"review"_s, .title = u"Changes"_s}};
 }
 
 } // namespace
@@ -49,25 +49,12 @@ private slots:
         QCOMPARE(stepOfKey(planKeyForPassword(kSvnPasswordName)), u"deployment-synchronizer"_s);
     }
 
-    void section_headings_are_not_selectable()
-    {
-        StepModel model;
-        const QAbstractItemModelTester tester(&model);
-        model.setSteps(someSteps());
-        QCOMPARE(model.rowCount(), 5);
-        QCOMPARE(model.index(0).data().toString(), u"Plan"_s);
-        QCOMPARE(model.flags(model.index(0)), Qt::NoItemFlags);
-        QCOMPARE(model.index(3).data().toString(), u"Review"_s);
-        QCOMPARE(model.indexOfStep(u"changes"_s).row(), 4);
-        QVERIFY(!model.indexOfStep(u"nothing"_s).isValid());
-    }
-
     void unreachable_step_is_disabled()
     {
         StepModel model;
         model.setSteps(someSteps());
         QVERIFY(model.flags(model.indexOfStep(u"cluster"_s)).testFlag(Qt::ItemIsEnabled));
-        QVERIFY(!model.flags(model.indexOfStep(u"changes"_s)).testFlag(Qt::ItemIsEnabled));
+        QVERIFY(!model.flags(model.indexOfStep(u"review"_s)).testFlag(Qt::ItemIsEnabled));
     }
 
     void accessible_text_has_name_state_and_summary()
@@ -90,7 +77,7 @@ private slots:
         model.setSteps(steps);
         QCOMPARE(reset.count(), 0);
         QCOMPARE(changed.count(), 1);
-        QCOMPARE(model.index(2).data(StepModel::SummaryRole).toString(), u"2 Spark masters"_s);
+        QCOMPARE(model.index(1).data(StepModel::SummaryRole).toString(), u"2 Spark masters"_s);
     }
 
     void status_combines_page_state_and_issues_data()
@@ -125,10 +112,6 @@ private slots:
             << unproved << true << QList<Severity>{Severity::Warning}
             << StepStatus{.summary = u"1 connection not tested, 1 warning"_s,
                           .state = StepState::Warning};
-        QTest::newRow("warnings of tests count with those of fields")
-            << StepStatus{.summary = u"MySQL"_s, .warnings = 1} << true
-            << QList<Severity>{Severity::Warning}
-            << StepStatus{.summary = u"2 warnings"_s, .state = StepState::Warning, .warnings = 1};
         QTest::newRow("locked stays locked")
             << locked << true << QList<Severity>{Severity::Error} << locked;
     }

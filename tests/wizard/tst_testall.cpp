@@ -52,7 +52,7 @@ ProbeTask memberTask(const QString &host, ProbeStatus status, const QString &fou
                          {{u"Server"_s, status, found}});
 }
 
-/// What the picture of the Topology page shows, with a synchronizer that is not there.
+/// What the picture of the Review page shows, with a synchronizer that is not there.
 QList<ProbeTask> pictured()
 {
     return {
@@ -78,7 +78,7 @@ QList<ProbeTask> pictured()
                         u"Add it to the DNS"_s}})};
 }
 
-/// The wizard on its Topology page.
+/// The wizard on its Review page.
 struct Page {
     explicit Page(const QList<ProbeTask> &tasks,
                   const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,
@@ -91,7 +91,7 @@ struct Page {
         for (const QString &step : driver.wizard().stepIds())
             driver.session().markVisited(step);
         driver.wizard().resize(1180, 800);
-        driver.wizard().goToStep(u"topology"_s);
+        driver.wizard().goToStep(u"review"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);
         QApplication::processEvents();
     }
@@ -146,7 +146,7 @@ private slots:
         page.driver.fill(u"clusterDomainEdit"_s, u"other.domain"_s);
         QCOMPARE(page.driver.session().plan().cluster.domain, u"other.domain"_s);
         page.driver.next();
-        QCOMPARE(page.driver.step(), u"topology"_s);
+        QCOMPARE(page.driver.step(), u"review"_s);
         QCOMPARE(page.tests().counts().runningCount, 3);
 
         page.driver.click(u"testAllButton"_s);
@@ -166,7 +166,7 @@ private slots:
         QCOMPARE(page.label(kHBaseBox), u"HBase 1.1.2, Warning"_s);
         QCOMPARE(page.issue(kHdfsBox), u"hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(page.label(kSubversionBox).contains("No response"_L1));
-        QCOMPARE(page.driver.reason(), u"4 connections failed, 1 warning (you can continue)"_s);
+        QCOMPARE(page.driver.reason(), u"4 errors, 1 warning (you can continue)"_s);
         QVERIFY(page.driver.isNextEnabled());
         QVERIFY(page.issue(kSubversionBox).contains("refuses"_L1));
         page.driver.saveScreenshot(u"topology-tested"_s);
@@ -230,7 +230,7 @@ private slots:
     {
         Page page(pictured());
         auto *button = page.driver.find<QToolButton>(u"testAllButton"_s);
-        QVERIFY(page.driver.wizard().page(u"topology"_s)->tabStops().contains(button));
+        QVERIFY(page.driver.wizard().page(u"review"_s)->tabStops().contains(button));
         button->setFocus();
         QTest::keyClick(button, Qt::Key_Space);
         QTRY_VERIFY(page.line().startsWith("Tested at"_L1));

@@ -49,14 +49,14 @@ ClusterPlan planOf(int count)
 struct Page {
     explicit Page(const ClusterPlan &plan) : driver(plan)
     {
-        driver.session().markVisited(u"topology"_s);
+        driver.session().markVisited(u"review"_s);
         driver.wizard().resize(1180, 800);
-        driver.wizard().goToStep(u"topology"_s);
+        driver.wizard().goToStep(u"review"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);
         QApplication::processEvents();
     }
 
-    PlanPage *page() { return driver.wizard().page(u"topology"_s); }
+    PlanPage *page() { return driver.wizard().page(u"review"_s); }
     QPoint middleOf(const QString &box) const { return view->cardRect(box).center(); }
     QString text(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
     void exportAs(const QString &suffix)
@@ -77,12 +77,6 @@ class TestTopologyPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void status_counts_nodes_and_services()
-    {
-        Page page(sharedAddress());
-        QCOMPARE(page.page()->status().summary, u"7 nodes, 4 services"_s);
-    }
-
     void click_selects_a_card_and_shows_its_details()
     {
         Page page(sharedAddress());

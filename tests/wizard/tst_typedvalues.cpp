@@ -1,9 +1,13 @@
 #include "export/samplepackzip.h"
+#include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "steps/stepstatus.h"
+#include "support/fileio.h"
 #include "support/keyboarduser.h"
 #include "support/resultmacros.h"
 
+#include <QDir>
+#include <QLineEdit>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -12,8 +16,8 @@ namespace das {
 
 namespace {
 
-/// A further one needs a reason that is worth it to everybody who sets up a cluster.
-constexpr int kMaxTyped = 9;
+/// The number of values that a user types for seven nodes, including the name of the cluster.
+constexpr int kMaxTyped = 10;
 
 } // namespace
 
@@ -23,6 +27,39 @@ class TestTypedValues : public QObject {
     Q_OBJECT
 
 private slots:
+    void pair_needs_five_typed_values_and_saves_itself()
+    {
+        test::KeyboardUser typist;
+        test::SimulatedUser &user = typist.simulatedUser();
+        const QString otherCluster = QDir::homePath() + u"/das-setup/Web shop"_s;
+        QVERIFY(QDir().mkpath(otherCluster));
+        QCOMPARE(user.driver().reason(), u"Enter a name for the cluster"_s);
+        typist.replaceFocusedText(u"Web shop"_s);
+        typist.tabTo(u"sourceEdit"_s);
+        typist.replaceFocusedText(writeSamplePack(user.path(u"packs"_s)).value());
+        user.click(u"minimum-haRadio"_s);
+        typist.advanceToPage(u"nodes"_s);
+        typist.replaceFocusedText(u"192.0.2.[21-22]"_s);
+        user.press(Qt::Key_Return);
+        user.advanceToPage(u"databases"_s);
+        typist.replaceFocusedText(u"db.example.com"_s);
+        typist.tabTo(u"mysqlPasswordEdit"_s);
+        typist.replaceFocusedText(u"secret"_s);
+        user.advanceToPage(u"review"_s); // The event store and the synchronizer are skipped.
+        user.advanceToPage(u"write"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(user.driver().isNextEnabled(), qPrintable(user.driver().reason()),
+                                  test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(typist.enteredValueCount(), 5);
+        QCOMPARE(user.plan().nodes.last().ip, u"192.0.2.22"_s);
+        QCOMPARE(user.plan().cluster.domain, u"web-shop.das.domain"_s);
+
+        const QString folder = otherCluster + u" 2"_s;
+        QCOMPARE(readFile(folder + u"/Web shop 2.dasplan"_s).value_or(""), planToJson(user.plan()));
+        QCOMPARE(user.driver().find<QLineEdit>(u"writeFolderEdit"_s)->text(),
+                 folder + u"/bundles"_s);
+        QVERIFY(QDir(otherCluster).isEmpty());
+    }
+
     void seven_node_plan_needs_few_typed_values()
     {
         test::KeyboardUser typist;

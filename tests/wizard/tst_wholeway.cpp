@@ -38,9 +38,9 @@ private slots:
     void initTestCase();
     void cleanupTestCase() { m_person.reset(); }
     void plan_contains_the_typed_values();
-    void recovery_file_contains_no_password();
     void bundles_equal_those_from_the_command_line_for_the_saved_plan();
     void going_back_and_forward_keeps_every_input();
+    void recovery_file_contains_no_password();
 
 private:
     void choosePattern();
@@ -70,10 +70,11 @@ void WholeWayTest::initTestCase()
     const Result<ClusterPlan> sample = planFromJson(*bytes, folder);
     QVERIFY_OK(sample);
     m_sample = *sample;
+    m_sample.name = u"Orders"_s;
     m_sample.source = folder + u'/' + m_sample.source;
     for (const auto step :
-         {&WholeWayTest::choosePattern, &WholeWayTest::choosePack, &WholeWayTest::enterDatabases,
-          &WholeWayTest::enterEventStore, &WholeWayTest::enterNodes,
+         {&WholeWayTest::choosePattern, &WholeWayTest::choosePack, &WholeWayTest::enterNodes,
+          &WholeWayTest::enterDatabases, &WholeWayTest::enterEventStore,
           &WholeWayTest::enterSynchronizer, &WholeWayTest::enterCluster, &WholeWayTest::review,
           &WholeWayTest::writeBundles}) {
         (this->*step)();
@@ -92,15 +93,17 @@ void WholeWayTest::recovery_file_contains_no_password()
     const auto recoveries = [this] {
         return readFilesBelow(m_person->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
     };
+    m_person->driver().session().update({}, [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
     QTRY_VERIFY(!recoveries().filter(u"recovery-"_s).isEmpty());
     lookForPasswords();
+    m_person->driver().session().undoStack().undo();
 }
 
 void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan()
 {
     const QString saved = m_person->path(u"typed.dasplan"_s);
     m_person->driver().dialogs().path = saved;
-    m_person->press(Qt::Key_S, Qt::ControlModifier);
+    m_person->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
     const Result<QByteArray> bytes = readFile(saved);
     QVERIFY_OK(bytes);
     QCOMPARE(*bytes, planToJson(m_sample));
@@ -148,6 +151,7 @@ void WholeWayTest::going_back_and_forward_keeps_every_input()
 void WholeWayTest::choosePattern()
 {
     QCOMPARE(m_person->driver().step(), u"start"_s);
+    m_person->fill(u"clusterNameEdit"_s, m_sample.name);
     m_person->click(u"minimum-haRadio"_s);
     QCOMPARE(m_person->plan().pattern, Pattern::MinimumHa);
     m_person->click(u"fully-distributedRadio"_s);
@@ -157,7 +161,7 @@ void WholeWayTest::choosePattern()
 void WholeWayTest::choosePack()
 {
     m_person->fill(u"sourceEdit"_s, m_sample.source);
-    advanceToPage(u"databases"_s);
+    advanceToPage(u"nodes"_s);
 }
 
 void WholeWayTest::enterDatabases()
@@ -196,7 +200,7 @@ void WholeWayTest::enterEventStore()
         m_person->press(Qt::Key_Return);
     }
     QCOMPARE(m_person->plan().hosts, m_sample.hosts);
-    advanceToPage(u"nodes"_s);
+    advanceToPage(u"deployment-synchronizer"_s);
 }
 
 void WholeWayTest::enterNodes()
@@ -215,12 +219,10 @@ void WholeWayTest::enterNodes()
         m_person->press(Qt::Key_Tab);
         m_person->type(node.managementHostName);
         m_person->press(Qt::Key_Tab);
-        m_person->press(Qt::Key_Tab); // the database has its name
         m_person->type(node.home);
         m_person->press(Qt::Key_Return);
     }
-    QCOMPARE(m_person->plan().nodes, m_sample.nodes);
-    advanceToPage(u"deployment-synchronizer"_s);
+    advanceToPage(u"databases"_s);
 }
 
 void WholeWayTest::enterSynchronizer()
@@ -239,13 +241,12 @@ void WholeWayTest::enterCluster()
     m_person->fill(u"sparkMasterCountEdit"_s, QString::number(m_sample.spark.masterCount));
     m_person->fill(u"sparkSymbolicLinkEdit"_s, m_sample.spark.symbolicLink);
     QVERIFY(m_person->driver().wizard().goToStep(u"deployment-synchronizer"_s));
-    advanceToPage(u"topology"_s);
+    advanceToPage(u"review"_s);
 }
 
 void WholeWayTest::review()
 {
     QVERIFY(m_person->driver().find(u"topologyView"_s)->isVisible());
-    advanceToPage(u"changes"_s);
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
@@ -262,7 +263,6 @@ void WholeWayTest::writeBundles()
     m_person->click(u"nextButton"_s); // "Create 7 bundles"
     QTRY_COMPARE_WITH_TIMEOUT(m_person->driver().find<QLabel>(u"writeHeadline"_s)->text(),
                               u"7 bundles created"_s, kBackgroundWorkTimeoutMs);
-    advanceToPage(u"next-steps"_s);
     advanceToPage(u"cluster"_s);
 }
 

@@ -173,7 +173,7 @@ void TestWindowLeaks::initTestCase()
     QVERIFY((m_person->driver().session().secrets() ==
              Secrets{{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}));
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
-    goTo(u"changes"_s);
+    goTo(u"review"_s);
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
     QVERIFY(logged.size() > 0);
@@ -268,7 +268,10 @@ void TestWindowLeaks::revealed_password_is_hidden_when_its_page_is_left()
     goTo(u"databases"_s);
     auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
     field->setRevealed(true);
-    goTo(u"changes"_s);
+    goTo(u"review"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(PlannedChanges::of(m_person->driver().session()).state(),
+                              PlannedChanges::State::Ready, kBackgroundWorkTimeoutMs);
+    m_person->click(u"showChangesButton"_s);
     auto *show = m_person->driver().find<QAbstractButton>(u"showPasswordsCheck"_s);
     show->click();
     auto *tree = m_person->driver().find<QTreeView>(u"changesTree"_s);
@@ -284,7 +287,7 @@ void TestWindowLeaks::revealed_password_is_hidden_when_its_page_is_left()
     QVERIFY(isSeen);
     goTo(u"databases"_s);
     QVERIFY(!field->isRevealed());
-    goTo(u"changes"_s);
+    goTo(u"review"_s);
     QVERIFY(!show->isChecked());
     checkWindows();
 }

@@ -98,8 +98,8 @@ void TestWizardHelp::shells_complete_all_options_and_pages()
 {
     QCOMPARE(longOptionsIn(bashCompletions({kProgram, u"-"_s}).join(u' ')), m_options);
     QCOMPARE(bashCompletions({kProgram, u"--page"_s, {}}), pageIds());
-    QCOMPARE(bashCompletions({kProgram, u"--page"_s, u"="_s, u"n"_s}),
-             (QStringList{u"nodes"_s, u"next-steps"_s}));
+    QCOMPARE(bashCompletions({kProgram, u"--page"_s, u"="_s, u"d"_s}),
+             (QStringList{u"databases"_s, u"deployment-synchronizer"_s}));
 
     DAS_NEEDS_PROGRAM("fish");
     QCOMPARE(longOptionsIn(fishCompletions({kProgram, u"--"_s}).join(u' ')), m_options);

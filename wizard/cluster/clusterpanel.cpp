@@ -2,7 +2,6 @@
 
 #include "cluster/diagnosismarks.h"
 #include "export/clientsteps.h"
-#include "runbook/commandblock.h"
 #include "session/plansession.h"
 #include "steps/stepstatus.h"
 #include "topology/primitives.h"
@@ -153,7 +152,7 @@ void ClusterPanel::copyPublisherSettings()
     QStringList parts;
     for (const RunbookStep &step : clientSteps(*m_session.profile(), m_session.plan()))
         parts += {step.title, step.note, step.text};
-    copyAndSay(parts.join(u"\n\n"_s), m_copySettings);
+    copyWithFeedback(parts.join(u"\n\n"_s), *m_copySettings);
 }
 
 } // namespace das

@@ -144,7 +144,7 @@ QString ConnectionPanel::statusText(const ConnectionTestCounts &counts) const
 
 void ConnectionPanel::announceTestResult(const ConnectionTestCounts &counts)
 {
-    const QString resultText = counts.failedCount > 0    ? failedTestsText(counts.failedCount)
+    const QString resultText = counts.failedCount > 0    ? tr("The test failed.")
                                : counts.warnedCount > 0  ? tr("Passed with warnings.")
                                : counts.stoppedCount > 0 ? tr("Some tests were skipped.")
                                                          : tr("All tests passed.");

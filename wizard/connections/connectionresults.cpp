@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn, DurationColumn };
+enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn };
 
 /// Each test result takes two rows of the grid layout: one for its text and one for its hint.
 constexpr int kGridRowsPerResult = 2;
@@ -51,8 +51,8 @@ void ConnectionResults::addRow()
 {
     const Grid grid(this);
     const auto gridRow = static_cast<int>(m_rowWidgets.size()) * kGridRowsPerResult;
-    RowWidgets row{new QWidget,        new StateIcon,   new SecondaryLabel, new SecondaryLabel,
-                   new SecondaryLabel, new QPushButton, new SecondaryLabel};
+    RowWidgets row{new QWidget,        new StateIcon,      new SecondaryLabel,
+                   new SecondaryLabel, new SecondaryLabel, new QPushButton};
     const int verticalMargin = grid.lines(1.0 / 6);
     auto *iconLayout = new QVBoxLayout(row.iconContainer);
     iconLayout->setContentsMargins(0, verticalMargin, 0, verticalMargin);
@@ -60,13 +60,9 @@ void ConnectionResults::addRow()
     row.title->setFont(scaledFont(font(), 1, QFont::DemiBold));
     row.title->setContentsMargins(
         marginsMirroredForRtl(0, verticalMargin, grid.lines(1), verticalMargin));
-    for (SecondaryLabel *line : {row.title, row.duration})
-        line->setWordWrap(false);
+    row.title->setWordWrap(false);
     row.text->setContentsMargins(0, verticalMargin, 0, verticalMargin);
     row.hint->setContentsMargins(0, 0, 0, verticalMargin);
-    row.duration->setFont(scaledFont(font(), 0.9));
-    row.duration->setContentsMargins(
-        marginsMirroredForRtl(grid.lines(1.0 / 2), verticalMargin, 0, verticalMargin));
     row.fixButton->setAutoDefault(false);
     row.fixButton->setObjectName(u"connectionFix%1"_s.arg(m_rowWidgets.size()));
     m_grid->addWidget(row.iconContainer, gridRow, IconColumn, Qt::AlignTop);
@@ -74,7 +70,6 @@ void ConnectionResults::addRow()
     m_grid->addWidget(row.text, gridRow, TextColumn, Qt::AlignTop);
     m_grid->addWidget(row.hint, gridRow + 1, TextColumn, Qt::AlignTop);
     m_grid->addWidget(row.fixButton, gridRow, FixColumn, kGridRowsPerResult, 1, Qt::AlignVCenter);
-    m_grid->addWidget(row.duration, gridRow, DurationColumn, Qt::AlignTop | Qt::AlignTrailing);
     const qsizetype index = m_rowWidgets.size();
     connect(row.fixButton, &QPushButton::clicked, this,
             [this, index] { emit fixRequested(m_rows.value(index)); });
@@ -84,8 +79,7 @@ void ConnectionResults::addRow()
 void ConnectionResults::removeLastRow()
 {
     const RowWidgets row = m_rowWidgets.takeLast();
-    const QList<QWidget *> widgets{row.iconContainer, row.title,     row.text,
-                                   row.hint,          row.fixButton, row.duration};
+    const QList<QWidget *> widgets{row.iconContainer, row.title, row.text, row.hint, row.fixButton};
     for (QWidget *widget : widgets) {
         widget->hide();
         // Delete the widget later, because it may be the button whose click is still being handled.
@@ -108,7 +102,6 @@ void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &
     widgets.hint->setVisible(!row.hint.isEmpty());
     widgets.fixButton->setText(row.fixLabel);
     widgets.fixButton->setVisible(!row.fixLabel.isEmpty());
-    widgets.duration->setText(row.duration);
     for (SecondaryLabel *text : {widgets.title, widgets.text})
         text->setUsesSecondaryColour(row.isOutdated);
 }

@@ -12,7 +12,7 @@ class SecondaryLabel;
 class StateIcon;
 
 /// Shows connection test results in a grid. Each row has a status icon, a title, the result, a
-/// hint, an optional fix button and the duration.
+/// hint and an optional fix button.
 class ConnectionResults : public Panel {
     Q_OBJECT
 
@@ -33,7 +33,6 @@ private:
         SecondaryLabel *text;
         SecondaryLabel *hint;
         QPushButton *fixButton;
-        SecondaryLabel *duration;
     };
 
     void addRow();

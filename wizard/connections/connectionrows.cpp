@@ -5,7 +5,6 @@
 #include "support/text.h"
 
 #include <QJsonArray>
-#include <QLocale>
 
 #include <algorithm>
 
@@ -27,7 +26,7 @@ void setStatus(ConnectionRow &row, ProbeStatus status)
     case ProbeStatus::Passed:
         return setStatusIcon(row, u"ok"_s, Text::tr("passed", "a test"));
     case ProbeStatus::Warned:
-        return setStatusIcon(row, u"warning"_s, Text::tr("warned"));
+        return setStatusIcon(row, u"warning"_s, Text::tr("warning"));
     case ProbeStatus::Failed:
         return setStatusIcon(row, u"error"_s, Text::tr("failed"));
     case ProbeStatus::Skipped:
@@ -77,19 +76,9 @@ ConnectionRow rowForReport(const ProbeReport &report, bool isOutdated)
                       .text = report.summary,
                       .hint = report.hint,
                       .isOutdated = isOutdated};
-    row.duration =
-        report.status == ProbeStatus::Skipped ? QString() : durationText(report.duration);
     setStatus(row, report.status);
     setFixFromReport(row, report);
     return row;
-}
-
-std::chrono::milliseconds totalCheckDuration(const ConnectionTest &test)
-{
-    std::chrono::milliseconds totalDuration{};
-    for (const ProbeReport &report : test.reports)
-        totalDuration += report.duration;
-    return totalDuration;
 }
 
 QString checkResultsToolTip(const ConnectionTest &test)
@@ -128,7 +117,6 @@ ConnectionRow overviewRowForServer(const ConnectionTest &test)
     if (summaries.isEmpty() && !test.reports.isEmpty())
         summaries.append(test.reports.first().summary);
     row.text = prefixWithServerName(test, summaries.join("; "_L1));
-    row.duration = durationText(totalCheckDuration(test));
     return row;
 }
 
@@ -230,15 +218,6 @@ QList<ConnectionRow> rowsGroupedByServer(const QList<ConnectionTest> &tests, qsi
             rows.append(rowsForServer(test));
     }
     return collapseExcessRows(rows, maxRows);
-}
-
-QString durationText(std::chrono::milliseconds elapsedTime)
-{
-    constexpr int kMillisecondsPerSecond = 1000;
-    if (elapsedTime.count() < kMillisecondsPerSecond)
-        return Text::tr("%1 ms").arg(elapsedTime.count());
-    const double seconds = static_cast<double>(elapsedTime.count()) / kMillisecondsPerSecond;
-    return Text::tr("%1 s").arg(QLocale().toString(seconds, 'f', 1));
 }
 
 QString probeTitle(const QString &probe)

@@ -9,9 +9,8 @@ struct ConnectionRow {
     QString icon = {};       ///< The name of an icon in resources/icons.
     QString statusText = {}; ///< The meaning of the icon in words, such as "passed".
     QString title = {};
-    QString text = {};     ///< The result of the test.
-    QString hint = {};     ///< Advice for the user; may be empty.
-    QString duration = {}; ///< The formatted duration of the test; empty if unknown.
+    QString text = {}; ///< The result of the test.
+    QString hint = {}; ///< Advice for the user; may be empty.
     /// The tool tip of a row that summarizes a tested server. It lists the results of all checks.
     QString toolTip = {};
     QString fixLabel = {};      ///< The text of the fix button; empty if the row has no button.
@@ -34,9 +33,6 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests);
 /// If there would be more than `maxRows` rows, the problems come first, and summary rows such as
 /// "188 passed" replace the remaining rows.
 QList<ConnectionRow> rowsGroupedByServer(const QList<ConnectionTest> &tests, qsizetype maxRows);
-
-/// Formats a duration for display, such as "38 ms" or "3.0 s".
-QString durationText(std::chrono::milliseconds elapsedTime);
 
 /// Returns a list of strings from the details of a connection test report. For example, the key
 /// "missing" gives the names of the missing databases. The list is empty if the key is absent.

@@ -1,6 +1,5 @@
 #include "connections/connectionstatus.h"
 
-#include "connections/connectionrows.h"
 #include "plan/databases.h"
 #include "support/text.h"
 
@@ -24,30 +23,14 @@ QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &pa
     return titles.join(u", "_s);
 }
 
-QString failedTestsText(int count)
-{
-    return Text::tr("%n connections failed", nullptr, count);
-}
-
-StepStatus statusWithFailedTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts)
-{
-    if (pageStatus.state != StepState::Complete && pageStatus.state != StepState::NotVisited)
-        return pageStatus;
-    StepStatus status = pageStatus;
-    status.warnings += counts.warnedCount;
-    if (counts.failedCount > 0) {
-        status.summary = failedTestsText(counts.failedCount);
-        status.state = StepState::Warning;
-    }
-    return status;
-}
-
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts)
 {
-    const StepStatus untestedStatus{
-        Text::tr("%n connections not tested", nullptr, counts.notPassedCount),
-        StepState::NotVisited};
-    return statusWithFailedTests(counts.notPassedCount > 0 ? untestedStatus : pageStatus, counts);
+    if (pageStatus.state != StepState::Complete || counts.notPassedCount == 0)
+        return pageStatus;
+    if (counts.runningCount > 0)
+        return {.summary = Text::tr("Testing"), .state = StepState::Running};
+    return {.summary = counts.isStale ? Text::tr("Test outdated") : Text::tr("Not tested"),
+            .state = StepState::NotVisited};
 }
 
 QString progressText(const ConnectionTestCounts &counts, qsizetype finishedCount,
@@ -64,8 +47,7 @@ QString progressText(const ConnectionTestCounts &counts, qsizetype finishedCount
         return Text::tr("Changed since the test at %1").arg(endTimeText);
     if (counts.stoppedCount > 0)
         return Text::tr("Stopped at %1. %2").arg(endTimeText, nothingChangedMessage);
-    return Text::tr("Tested at %1 in %2. %3")
-        .arg(endTimeText, durationText(counts.duration), nothingChangedMessage);
+    return Text::tr("Tested at %1. %2").arg(endTimeText, nothingChangedMessage);
 }
 
 } // namespace das

@@ -9,15 +9,9 @@ namespace das {
 /// "PostgreSQL, Subversion".
 QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames);
 
-/// Returns a text such as "1 connection failed".
-QString failedTestsText(int count);
-
-/// Returns the status of a wizard page, changed to a warning if a connection test has failed. Only
-/// the states Complete and NotVisited are changed, so that the warning never hides an error.
-StepStatus statusWithFailedTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts);
-
-/// Returns the status of a wizard page, taking its connection tests into account. A failed test
-/// gives a warning, and untested connections give a text such as "2 connections not tested".
+/// Returns the status of a wizard page, which is not complete while one of its connections has not
+/// passed a test. Failures and warnings are not counted here, because they are issues of the
+/// session.
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts);
 
 /// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."

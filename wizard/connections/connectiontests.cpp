@@ -29,11 +29,11 @@ void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool 
         ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // A server counts as "not passed" until it passes a test with its current settings. A host name
-    // lookup (the "hosts" test) opens no connection, so it counts only if it has failed.
+    // A server counts as "not passed" until it passes a test with its current settings. The test of
+    // this computer's ports ("hosts") opens no connection, so it counts only if it has failed.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassedCount;
-    if (worstReportStatus == ProbeStatus::Failed)
+    if (hasFailed)
         ++counts.failedCount;
     else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
         ++counts.warnedCount;
@@ -74,6 +74,8 @@ ConnectionTests::ConnectionTests(PlanSession &session)
       m_session(session),
       m_taskFactory([](const ProbeInput &input) { return probeTasks(input); })
 {
+    // This connection comes first, so that all other receivers see the new issues.
+    connect(this, &ConnectionTests::changed, this, &ConnectionTests::publishIssues);
     m_changedSignalTimer.setSingleShot(true);
     m_changedSignalTimer.setInterval(kChangedSignalInterval);
     connect(&m_changedSignalTimer, &QTimer::timeout, this, &ConnectionTests::changed);
@@ -121,7 +123,6 @@ ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) cons
         const auto run = m_latestRunByProbe.find(probeName);
         if (run == m_latestRunByProbe.end() || !run->second.endedAt.isValid())
             continue;
-        counts.duration = std::max(counts.duration, run->second.duration);
         if (!counts.lastTestEndedAt.isValid() || counts.lastTestEndedAt < run->second.endedAt)
             counts.lastTestEndedAt = run->second.endedAt;
     }
@@ -181,6 +182,24 @@ void ConnectionTests::stop(const QStringList &probeNames)
             endTest(probeName, i, TestState::Stopped);
     }
     emit changed();
+}
+
+/// Passes the current failures and warnings to the session, which counts them with all other
+/// issues.
+void ConnectionTests::publishIssues()
+{
+    QList<Issue> issues;
+    for (const ProbeReport &report : reports()) {
+        if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
+            continue;
+        issues.append(
+            {.id = u"test."_s + report.probe,
+             .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,
+             .where = report.where,
+             .message = report.summary,
+             .fix = {.label = report.hint}});
+    }
+    m_session.setTestIssues(issues);
 }
 
 void ConnectionTests::invalidateTestCache()
@@ -249,7 +268,6 @@ void ConnectionTests::startProbe(const QString &probeName)
     run.cancel();
     run = {};
     run.scope = probeScope(probeName, input());
-    run.elapsedTimer.start();
     run.tests = cachedTestsByProbe().value(probeName);
     for (ConnectionTest &test : run.tests)
         test.state = TestState::Running;
@@ -292,7 +310,6 @@ void ConnectionTests::endTest(const QString &probeName, qsizetype index, TestSta
     run.tests[index].state = state;
     if (run.isRunning())
         return;
-    run.duration = std::chrono::milliseconds(run.elapsedTimer.elapsed());
     run.endedAt = QDateTime::currentDateTime();
 }
 

@@ -2,13 +2,12 @@
 
 /// \file
 /// Runs the connection tests (probes) for the wizard and keeps their results. The pages show the
-/// results through ConnectionPanel; the Topology page and the main window also use them.
+/// results through ConnectionPanel; the Review page and the main window also use them.
 
 #include "probe/proberunner.h"
 #include "probe/probescope.h"
 
 #include <QDateTime>
-#include <QElapsedTimer>
 #include <QFutureWatcher>
 #include <QMap>
 #include <QObject>
@@ -44,7 +43,7 @@ struct ConnectionTestCounts {
     /// The number of servers that have not passed a test with their current settings. Host name
     /// lookups are included only if they failed.
     int notPassedCount = 0;
-    /// The number of servers whose latest test failed, even if the settings have changed since.
+    /// The number of servers whose test has failed with the current settings.
     int failedCount = 0;
     /// The number of servers whose test passed with warnings.
     int warnedCount = 0;
@@ -54,7 +53,6 @@ struct ConnectionTestCounts {
     bool isStale = false;
     QDateTime
         lastTestEndedAt; ///< The time when the latest test ended; invalid if no test has ended.
-    std::chrono::milliseconds duration{}; ///< The duration of the longest test.
 };
 
 /// Runs the connection tests for the plan of a session and keeps their results.
@@ -103,15 +101,14 @@ private:
         ProbeScope scope;
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
-        QElapsedTimer elapsedTimer;
         QDateTime endedAt;
-        std::chrono::milliseconds duration{};
 
         bool isRunning() const;
         void cancel();
     };
 
     explicit ConnectionTests(PlanSession &session);
+    void publishIssues();
     void invalidateTestCache();
     void discardAllRuns();
     ProbeInput input() const;

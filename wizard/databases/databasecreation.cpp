@@ -1,18 +1,34 @@
 #include "databases/databasecreation.h"
 
 #include "probe/databases/preparation.h"
+#include "probe/preparedatabases.h"
 #include "session/plansession.h"
 
 #include <QtConcurrentRun>
 
 namespace das {
 
+namespace {
+
+/// Creates the missing databases. It also creates the tables if the product pack has their scripts,
+/// which the sample pack does not.
+Result<QStringList> createDatabasesWithTables(const ProbeInput &input,
+                                              const CancelCheck &isCancelled)
+{
+    const ClusterWork work{input.plan, input.secrets, input.plan.source, input.profile};
+    if (!hasTableScripts(work))
+        return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
+    return prepareDatabases(work, isCancelled).map([](const PreparedDatabases &prepared) {
+        return prepared.createdDatabases;
+    });
+}
+
+} // namespace
+
 DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_databaseCreator([](const ProbeInput &input, const CancelCheck &isCancelled) {
-          return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
-      })
+      m_databaseCreator(createDatabasesWithTables)
 {
     connect(&m_creationWatcher, &QFutureWatcherBase::finished, this,
             [this] { emit finished(m_creationWatcher.result()); });
@@ -29,7 +45,8 @@ void DatabaseCreation::start()
 {
     if (m_creationWatcher.isRunning())
         return;
-    const ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
+    ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
+    input.plan.source = m_session.resolvePath(input.plan.source);
     m_creationWatcher.setFuture(QtConcurrent::run(
         &m_threadPool,
         [input, databaseCreator = m_databaseCreator](QPromise<Result<QStringList>> &promise) {

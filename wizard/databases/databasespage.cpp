@@ -9,7 +9,6 @@
 #include "databases/sqlview.h"
 #include "look/icons.h"
 #include "probe/probe.h"
-#include "product/jarbutton.h"
 #include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -77,8 +76,8 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     m_form->setIssueExclusionFilter(&ServerRows::alreadyShowsIssue);
     m_serverRows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
-    addDatabaseTable();
     addConnectionTestPanel();
+    addDatabaseTable();
     addSqlPopover();
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
@@ -87,7 +86,6 @@ DatabasesPage::DatabasesPage(PlanSession &session)
         }
     });
     reload();
-    headerButtonLayout()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DatabasesPage::status() const
@@ -109,7 +107,7 @@ StepStatus DatabasesPage::status() const
                       ? tr("%1, %n servers", nullptr, int(connections.size())).arg(titles.first())
                       : tr("%1 and %2")
                             .arg(titles.mid(0, titles.size() - 1).join(u", "_s), titles.last());
-    return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
+    return statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool DatabasesPage::focusField(const QString &settingPath)
@@ -133,7 +131,8 @@ QString DatabasesPage::helpText() const
 {
     return tr(
         "Most clusters need only one database server. Enter its host, user and password, then test "
-        "the connection. The table lists the databases. Create creates those that are missing. If "
+        "the connection. The table lists the databases. \"Create\" adds the missing databases and "
+        "their tables. If "
         "the databases are on several servers, add connections. Passwords are not saved in the "
         "plan, but you can save them in the keyring. Tests change nothing.");
 }
@@ -286,7 +285,7 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     if (hasLocalRegistriesOnServer)
         m_localRegistryHint->setText(
             tr("Each node has its own registry database, such as %1. Change the "
-               "names on the Nodes and roles page.")
+               "names on the Nodes page.")
                 .arg(plan.nodes.first().database));
     m_localRegistryHint->setVisible(hasLocalRegistriesOnServer);
 }
@@ -316,7 +315,9 @@ void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)
         hasSingleConnection
             ? tr("Create %n databases on %1?", nullptr, count).arg(plan().connection().host)
             : tr("Create %n databases?", nullptr, count),
-        tr("%1. Nothing else changes on the server.").arg(databaseNames.join(", "_L1)),
+        tr("%1. Empty databases get the tables from the product pack, if it has them. Nothing else "
+           "changes on the server.")
+            .arg(databaseNames.join(", "_L1)),
         tr("&Create"), tr("Cancel"), [this](bool shouldCreate) {
             if (!shouldCreate)
                 return;

@@ -10,7 +10,6 @@
 #include "widgets/passwordfield.h"
 #include "widgets/remembercheck.h"
 
-#include <QDir>
 #include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
@@ -271,8 +270,7 @@ void ServerRows::switchToHostAndPortFields()
 QString ServerRows::driverText(const DatabaseConnection &connection) const
 {
     if (!connection.driverJar.isEmpty()) {
-        const QFileInfo jar(connection.driverJar);
-        return tr("JDBC driver %1, in %2").arg(jar.fileName(), jar.dir().dirName());
+        return tr("Driver: %1").arg(QFileInfo(connection.driverJar).fileName());
     }
     const std::optional<PackSurvey> &pack = m_session.packs().source;
     if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))

@@ -213,8 +213,7 @@ void BundlesTarget::proposeFolder()
 {
     if (m_folder->text() != m_proposedFolder)
         return;
-    const QString usual =
-        QDir::homePath() + u"/das-setup/%1/%2"_s.arg(session().name(), choice().id);
+    const QString usual = session().defaultFolder() + u"/bundles"_s;
     const QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
     m_proposedFolder = folders.value(session().filePath(), usual).toString();
     const QSignalBlocker blocker(m_folder);

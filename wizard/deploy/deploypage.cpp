@@ -10,7 +10,6 @@
 #include "deploy/rollouttarget.h"
 #include "diagram/diagramview.h"
 #include "look/grid.h"
-#include "product/jarbutton.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
@@ -72,7 +71,6 @@ DeployPage::DeployPage(PlanSession &session)
     m_progressDelay.setInterval(400ms);
     m_progressDelay.setSingleShot(true);
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_done); });
-    headerButtonLayout()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DeployPage::status() const
@@ -86,6 +84,10 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Up to date")};
     if (m_phase == DeployPhase::Failed)
         return {.summary = tr("Failed"), .state = StepState::Error};
+    if (const ClusterPreview &preview = PlannedChanges::of(session()).preview();
+        preview.nodes.size() == plan().nodes.size() && !preview.nodes.isEmpty() &&
+        preview.fileCount() == 0)
+        return {.summary = tr("No pending changes")};
     return {.state = StepState::NotVisited};
 }
 
@@ -298,7 +300,6 @@ void DeployPage::refresh()
     const bool isWriting = m_phase == DeployPhase::Writing;
     m_ways->setEnabled(!isWriting);
     m_tabs->setEnabled(!isWriting);
-    findChild<JarButton *>()->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
     if (m_phase == DeployPhase::Ready) {
         PlannedChanges::of(session()).request();
@@ -375,6 +376,8 @@ void DeployPage::finish(DeployPhase end, const DeployMessage &message)
                           .arg(m_target->countText(m_target->count()),
                                locale().toString(QTime::currentTime(), u"HH:mm"_s)),
                       message};
+    if (end == DeployPhase::Written && m_target != m_bundles)
+        session().setImportIssues({}); // They describe the files that were just replaced.
     // Files may have changed. A deployment over SSH that has stopped resumes with the same review.
     if (end == DeployPhase::Written || m_target != m_rollout) {
         PlannedChanges::of(session()).outdate();

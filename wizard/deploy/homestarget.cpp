@@ -191,12 +191,12 @@ DeployMessage HomesTarget::plannedMessage() const
             tr("%n nodes will be changed", nullptr, count()),
             sentences.join(u' '),
             {},
-            tr("Show chan&ges")};
+            tr("&Review changes")};
 }
 
 void HomesTarget::alternative()
 {
-    emit page().stepRequested(u"changes"_s);
+    emit page().stepRequested(u"review"_s);
 }
 
 QStringList HomesTarget::missingPasswords() const

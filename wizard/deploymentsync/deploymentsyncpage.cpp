@@ -2,7 +2,6 @@
 
 #include "connections/connectionpanel.h"
 #include "connections/connectionstatus.h"
-#include "product/jarbutton.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
@@ -47,14 +46,14 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     addSyncKindCards();
     m_form->addGap();
     addRepositoryRows();
-    addJarRow();
-    addSvnCommitNodeRow();
     m_connectionTestPanel = addConnectionPanel(
         {.probes = {u"svn"_s}, .nothingChangedMessage = tr("Nothing was committed.")});
     m_svnWidgets.append(m_connectionTestPanel);
+    m_form->addGap();
+    addSvnCommitNodeRow();
+    addJarRow();
     m_form->addWidget(newIssueStrip({kSyncKindKey}, u"syncFindings"_s));
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
-    headerButtonLayout()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DeploymentSyncPage::status() const
@@ -64,7 +63,7 @@ StepStatus DeploymentSyncPage::status() const
         return {.summary = tr("None")};
     const QString summary =
         sync.autoCommitNode.isEmpty() ? tr("SVN") : tr("SVN, %1 commits").arg(sync.autoCommitNode);
-    return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
+    return statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool DeploymentSyncPage::focusField(const QString &settingPath)
@@ -98,9 +97,9 @@ void DeploymentSyncPage::addSyncKindCards()
 {
     m_svnCard = new ChoiceCard(
         tr("&Subversion"), tr("One node commits, all others update every minute."), u"svnRadio"_s);
-    m_noSyncCard = new ChoiceCard(tr("N&one"),
-                                  tr("Fine to begin with: you deploy each artifact on every node."),
-                                  u"noSyncRadio"_s);
+    m_noSyncCard =
+        new ChoiceCard(tr("N&one"), tr("Simplest option. You deploy each artifact on every node."),
+                       u"noSyncRadio"_s);
     connect(m_svnCard, &ChoiceCard::chosen, this, [this] { setSyncKind(SyncKind::Svn); });
     connect(m_noSyncCard, &ChoiceCard::chosen, this, [this] { setSyncKind(SyncKind::None); });
     m_form->addLayout(ChoiceCard::createRow({m_svnCard, m_noSyncCard}));

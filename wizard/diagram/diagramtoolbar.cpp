@@ -36,11 +36,6 @@ void DiagramToolBar::showTests(bool isRunning, bool hasTargets, const QString &t
         announce(*m_progress, m_progress->text());
 }
 
-void DiagramToolBar::focusTestAll()
-{
-    m_testAll->setFocus(Qt::OtherFocusReason);
-}
-
 void DiagramToolBar::showProgress(const QString &text, bool busy)
 {
     m_progress->setText(text);

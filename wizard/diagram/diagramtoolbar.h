@@ -18,7 +18,6 @@ public:
 
     /// Shows the state of the connection tests. An empty `text` keeps the current text.
     void showTests(bool isRunning, bool hasTargets, const QString &text);
-    void focusTestAll();
     /// Shows the progress of an export. No other export can begin while `busy` is true.
     void showProgress(const QString &text, bool busy);
 

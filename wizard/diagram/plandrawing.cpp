@@ -53,7 +53,8 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
 void PlanDrawing::reload()
 {
     const ClusterPlan &plan = m_session.plan();
-    m_state = applyProbeReports(topologyState(plan, m_session.issues()), plan, m_tests.reports());
+    m_state = applyProbeReports(topologyState(plan, m_session.issues() + m_session.importIssues()),
+                                plan, m_tests.reports());
     m_services = topologyServices(plan, m_session.profile(), m_state);
     m_view->setDiagram(layoutTopology(plan, m_session.profile(), m_state));
     showSelection();
@@ -67,11 +68,6 @@ void PlanDrawing::testConnections()
     const bool isAsked = m_tests.counts().runningCount == 0 && !missing.isEmpty();
     if (isAsked) // Nothing can be tested without a password.
         emit m_page.goToFieldRequested(planKeyForPassword(missing.first()));
-}
-
-void PlanDrawing::focusTestButton()
-{
-    m_tools->focusTestAll();
 }
 
 void PlanDrawing::testOrStop()
@@ -146,7 +142,7 @@ std::optional<Issue> PlanDrawing::issueOfSelection() const
 {
     const QString id = m_view->selectedCard().id;
     std::optional<Issue> tested = testIssueOfSelection();
-    for (const Issue &issue : m_session.issues()) {
+    for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
         if (boxOfKey(issue.where, m_session.plan()) == id)
             return tested && tested->severity > issue.severity ? tested : issue;
     }

@@ -26,7 +26,6 @@ public:
     void reload();
     /// Tests all connections of the plan.
     void testConnections();
-    void focusTestButton();
 
 private:
     void testOrStop();

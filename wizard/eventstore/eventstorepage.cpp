@@ -57,7 +57,7 @@ StepStatus EventStorePage::status() const
         return {.summary = plan().connection().type->title};
     const auto count = static_cast<int>(plan().eventStore.zookeeperQuorum.size());
     const QString summary = tr("HBase, %n ZooKeepers", nullptr, count);
-    return statusWithFailedTests({.summary = summary}, m_connectionTestPanel->counts());
+    return statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool EventStorePage::focusField(const QString &settingPath)

@@ -9,8 +9,6 @@
 #include <QApplication>
 #include <QClipboard>
 
-#include <numeric>
-
 namespace das {
 
 NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable &table)
@@ -20,30 +18,28 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
       m_table(table),
       m_addNodeAction(createAction(tr("&Add node"), u"add"_s, u"addNode"_s, Qt::Key_Insert,
                                    [this] { addNodeBelowSelection(); })),
-      m_addByRangeAction(new QAction(icon(u"range"_s), tr("Add by &range..."), this)),
       m_duplicateAction(
           createAction(tr("Duplicate the selected nodes"), u"duplicate"_s, u"duplicateNodes"_s,
                        QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_D),
                        [this] { duplicateSelectedNodes(); })),
       m_removeAction(createAction(tr("Remove the selected nodes"), u"remove"_s, u"removeNodes"_s,
-                                  Qt::Key_Delete, [this] { removeSelectedNodes(); })),
-      m_moveUpAction(createAction(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
-                                  QKeyCombination(Qt::AltModifier, Qt::Key_Up),
-                                  [this] { moveSelectedNodes(-1); })),
-      m_moveDownAction(createAction(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
-                                    QKeyCombination(Qt::AltModifier, Qt::Key_Down),
-                                    [this] { moveSelectedNodes(1); })),
+                                  QKeyCombination(Qt::ControlModifier, Qt::Key_Minus),
+                                  [this] { removeSelectedNodes(); })),
       m_fillSeriesAction(createAction(tr("Fill series"), u"fill"_s, u"fillDown"_s,
                                       QKeyCombination(Qt::ControlModifier, Qt::Key_D),
                                       [this] { fillDown(false); })),
       m_pasteAction(createAction(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
                                  [this] { paste(); }))
 {
-    m_addByRangeAction->setObjectName(u"addByRange"_s);
-    // Show the full text on the tool buttons, including the "&" mnemonic and the trailing "...".
-    // Tool buttons display QAction::iconText(), which omits these unless it is set explicitly.
-    for (QAction *textAction : {m_addNodeAction, m_addByRangeAction})
-        textAction->setIconText(textAction->text());
+    // Tool buttons display QAction::iconText(), which omits the mnemonic unless it is set
+    // explicitly.
+    m_addNodeAction->setIconText(m_addNodeAction->text());
+    createAction(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
+                 QKeyCombination(Qt::AltModifier, Qt::Key_Up), [this] { moveSelectedNodes(-1); });
+    createAction(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
+                 QKeyCombination(Qt::AltModifier, Qt::Key_Down), [this] { moveSelectedNodes(1); });
+    createAction(tr("Clear the selected cells"), u"remove"_s, u"deleteSelection"_s, Qt::Key_Delete,
+                 [this] { deleteSelection(); });
     createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
                  [this] { copy(); });
     connect(table.nodeDelegate(), &NodeDelegate::textEdited, this, &NodeActions::applyTypedText);
@@ -77,8 +73,6 @@ void NodeActions::updateActionsEnabled()
     const auto count = static_cast<int>(rows.size());
     m_duplicateAction->setEnabled(count > 0);
     m_removeAction->setEnabled(count > 0);
-    m_moveUpAction->setEnabled(count > 0 && rows.last() >= count);
-    m_moveDownAction->setEnabled(count > 0 && rows.first() < m_model.rowCount() - count);
     m_fillSeriesAction->setEnabled(count > 1);
 }
 
@@ -92,20 +86,6 @@ void NodeActions::addNodeBelowSelection()
     });
     m_table.setFocus(Qt::OtherFocusReason);
     m_table.goToCell(m_model.cell(addedRow, NodeColumn::Address));
-}
-
-void NodeActions::addNodes(const QList<NodePlan> &nodes)
-{
-    m_table.setFocus(Qt::OtherFocusReason);
-    const int firstNewRow = m_model.rowCount();
-    const auto count = static_cast<int>(nodes.size());
-    if (count == 0)
-        return;
-    m_session.update(tr("add %n nodes", nullptr, count),
-                     [&nodes](ClusterPlan &plan) { plan.nodes += nodes; });
-    QList<int> rows(count);
-    std::iota(rows.begin(), rows.end(), firstNewRow);
-    m_table.selectRows(rows);
 }
 
 void NodeActions::duplicateSelectedNodes()
@@ -131,6 +111,18 @@ void NodeActions::removeSelectedNodes()
     if (m_model.rowCount() > 0)
         m_table.selectRows({std::min(rows.first(), m_model.rowCount() - 1)});
     updateActionsEnabled();
+}
+
+void NodeActions::deleteSelection()
+{
+    const QList<int> rows = m_table.selectedRows();
+    const QItemSelectionModel *selection = m_table.selectionModel();
+    if (std::ranges::all_of(rows, [selection](int row) { return selection->isRowSelected(row); }))
+        return removeSelectedNodes();
+    m_session.update(undoTextForEdit(rows), [selection](ClusterPlan &plan) {
+        for (const QModelIndex &cell : selection->selectedIndexes())
+            setCells(plan, {cell.row()}, NodeTableModel::columnAt(cell.column()), {});
+    });
 }
 
 void NodeActions::moveSelectedNodes(int direction)
@@ -194,6 +186,10 @@ void NodeActions::copy()
 
 void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text)
 {
+    if (const QStringList values = rangeValuesOf(column, text); values.size() > 1)
+        return m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
+            setCellsDownwards(plan, m_session.profile(), row, column, values);
+        });
     const QList<int> rows = rowsAffectedByEdit(row);
     m_session.update(undoTextForEdit(rows),
                      [&](ClusterPlan &plan) { setCells(plan, rows, column, text); });

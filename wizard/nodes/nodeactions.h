@@ -23,17 +23,11 @@ public:
     NodeActions(PlanSession &session, NodeTableModel &model, NodeTable &table);
 
     QAction *addNodeAction() const { return m_addNodeAction; }
-    QAction *addByRangeAction() const { return m_addByRangeAction; }
-    /// Returns the actions that work on the selected rows: duplicate, remove, move up and down.
-    QList<QAction *> actionsOnSelectedRows() const
-    {
-        return {m_duplicateAction, m_removeAction, m_moveUpAction, m_moveDownAction};
-    }
+    /// Returns the actions that work on the selected rows: duplicate and remove.
+    QList<QAction *> actionsOnSelectedRows() const { return {m_duplicateAction, m_removeAction}; }
     QAction *fillSeriesAction() const { return m_fillSeriesAction; }
     QAction *pasteAction() const { return m_pasteAction; }
 
-    /// Appends `nodes` to the plan and selects their rows.
-    void addNodes(const QList<NodePlan> &nodes);
     /// Fills the current column downwards through the selected rows, as a spreadsheet does: "das1"
     /// continues as "das2", "das3". If `repeatsFirstValue` is true, every row gets the first
     /// value.
@@ -52,6 +46,8 @@ private:
     void addNodeBelowSelection();
     void duplicateSelectedNodes();
     void removeSelectedNodes();
+    /// Removes the selected nodes if their whole rows are selected, and otherwise clears the cells.
+    void deleteSelection();
     /// Moves the selected rows up by one row if `direction` is -1, or down if it is 1.
     void moveSelectedNodes(int direction);
     void paste();
@@ -68,11 +64,8 @@ private:
     NodeTableModel &m_model;
     NodeTable &m_table;
     QAction *m_addNodeAction;
-    QAction *m_addByRangeAction;
     QAction *m_duplicateAction;
     QAction *m_removeAction;
-    QAction *m_moveUpAction;
-    QAction *m_moveDownAction;
     QAction *m_fillSeriesAction;
     QAction *m_pasteAction;
 };

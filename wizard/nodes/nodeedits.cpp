@@ -1,5 +1,6 @@
 #include "nodes/nodeedits.h"
 
+#include "nodes/rangeexpansion.h"
 #include "nodes/suggestions.h"
 #include "profile/ports.h"
 
@@ -155,38 +156,27 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
     }
 }
 
-QList<NodePlan> createRequestedNodes(const ClusterPlan &plan, const ProductProfile *profile,
-                                     const NewNodesRequest &request)
+QStringList rangeValuesOf(NodeColumn column, const QString &text)
 {
-    const qsizetype count =
-        std::max({request.addresses.size(), request.names.size(), request.hostNames.size()});
-    const auto ownOrSharedValue = [](const QStringList &values, qsizetype i) {
-        return values.size() == 1 ? values.first() : values.value(i);
-    };
-    FreePorts freePorts(plan, profile);
-    ClusterPlan planWithNewNodes = plan;
-    NodePlan templateNode = templateNodeFor(plan, request.roles);
-    for (qsizetype i = 0; i < count; ++i) {
-        NodePlan node;
-        node.roles = request.roles;
-        node.ip = ownOrSharedValue(request.addresses, i);
-        node.hostName = ownOrSharedValue(request.hostNames, i);
-        const QString nextNodeId =
-            templateNode.id.isEmpty() ? u"node1"_s : incrementedName(templateNode.id, 1);
-        if (request.names.size() > 1)
-            node.id = request.names.value(i);
-        else if (!request.names.isEmpty())
-            node.id = incrementedName(request.names.first(), static_cast<int>(i));
-        else
-            node.id = firstUnusedNodeId(planWithNewNodes, node.hostName.isEmpty()
-                                                              ? nextNodeId
-                                                              : node.hostName.section(u'.', 0, 0));
-        fillNamesFromTemplate(planWithNewNodes, templateNode, node);
+    const bool mayBeRange =
+        column == NodeColumn::Address || (isNameOrPathColumn(column) && text.contains(u'['));
+    return mayBeRange ? expandRangePatterns(text).value_or(QStringList()) : QStringList();
+}
+
+void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
+                       NodeColumn column, const QStringList &values)
+{
+    const qsizetype existingCount = std::min(values.size(), plan.nodes.size() - firstRow);
+    for (int i = 0; i < existingCount; ++i)
+        setCells(plan, {firstRow + i}, column, values[i]);
+    const ClusterPlan existingPlan = plan;
+    FreePorts freePorts(existingPlan, profile);
+    for (const QString &value : values.sliced(existingCount)) {
+        NodePlan node = suggestedNode(plan, &plan.nodes.constLast());
+        setCellText(node, column, value);
         freePorts.assignPorts(node);
-        planWithNewNodes.nodes.append(node);
-        templateNode = node; // Derive the next node's name from this node's name.
+        plan.nodes.append(node);
     }
-    return planWithNewNodes.nodes.sliced(plan.nodes.size());
 }
 
 } // namespace das

@@ -31,23 +31,12 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows);
 /// the edge of the table do not move.
 void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction);
 
-/// The values that the user entered to add several nodes at once. Ranges such as "das[1-3]" are
-/// already expanded to lists.
-struct NewNodesRequest {
-    QStringList addresses;
-    /// The names (node IDs) of the new nodes. If the list is empty, each name is generated: "das1"
-    /// for the host name "das1.example.org", or the next free numbered name without a host name.
-    QStringList names;
-    /// The host names of the new nodes. If the list is empty, host names are generated.
-    QStringList hostNames;
-    Roles roles;
-};
-/// Returns the nodes that `request` describes, without adding them to the plan.
-///
-/// Each list in `request` holds one value per node, or one value for all nodes. If only the name
-/// "das1" is given, the nodes are called "das1", "das2" and so on. Missing values are derived from
-/// an existing node.
-QList<NodePlan> createRequestedNodes(const ClusterPlan &plan, const ProductProfile *profile,
-                                     const NewNodesRequest &request);
+/// Returns the values of a range such as "192.0.2.[21-27]", or of a list of addresses. Returns an
+/// empty list if `text` is neither, or if the column does not accept ranges.
+QStringList rangeValuesOf(NodeColumn column, const QString &text);
+/// Sets `column` to one of `values` in each row from `firstRow` on. If the table has too few rows,
+/// nodes with the roles of the last one are added.
+void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
+                       NodeColumn column, const QStringList &values);
 
 } // namespace das

@@ -1,10 +1,8 @@
 #include "nodes/nodespage.h"
 
-#include "connections/connectionstatus.h"
 #include "look/colours.h"
 #include "look/grid.h"
 #include "look/icons.h"
-#include "nodes/addrangepopover.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
@@ -30,7 +28,6 @@ namespace das {
 
 namespace {
 
-const QStringList kHostLookupTestIds{u"hosts"_s};
 const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
 /// The index of the Advanced tab, which follows the two tabs of the node table.
 constexpr int kAdvancedTabIndex = 2;
@@ -52,7 +49,8 @@ QToolButton *addToolButton(QLayout *toolLayout, QAction *action, bool showsText)
 
 NodesPage::NodesPage(PlanSession &session)
     : PlanPage(session, u"nodes"_s,
-               tr("One row per node. Select several rows to change them together.")),
+               tr("One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows "
+                  "below it.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
       m_nodeActions(new NodeActions(session, *m_model, *m_table)),
@@ -60,9 +58,7 @@ NodesPage::NodesPage(PlanSession &session)
                          {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
       // Also list the issues of the deployment pattern, such as too few nodes for high
       // availability, because the user adds and removes nodes on this page.
-      m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
-      m_rangePopover(new AddRangePopover(session, this)),
-      m_connectionTests(ConnectionTests::of(session))
+      m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s))
 {
     auto *tableLayout = new QVBoxLayout;
     tableLayout->setSpacing(0); // The tabs must touch the top edge of the table.
@@ -76,19 +72,12 @@ NodesPage::NodesPage(PlanSession &session)
         m_tabBar->setCurrentIndex(static_cast<int>(columnSet));
     });
     connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
-    connect(&m_connectionTests, &ConnectionTests::changed, this,
-            &NodesPage::showUnresolvedHostNames);
-    connect(m_nodeActions->addByRangeAction(), &QAction::triggered, this,
-            &NodesPage::openRangePopover);
-    connect(m_rangePopover, &AddRangePopover::accepted, m_nodeActions, &NodeActions::addNodes);
-    connect(m_rangePopover, &Popover::closed, this, [this] { m_addByRangeButton->setDown(false); });
     setTabOrder(m_tabBar, m_table);
     m_issueStrip->collapseToMakeRoomFor(*m_table);
     m_advancedForm = addForm(tableLayout);
     m_advancedForm->addGap();
     m_advancedForm->hide();
     addAdvancedTabFields();
-    showUnresolvedHostNames();
 }
 
 StepStatus NodesPage::status() const
@@ -165,8 +154,6 @@ QWidget *NodesPage::buildToolRow()
     auto *toolLayout = newLayout<QHBoxLayout>(row, 0);
     m_addNodeButton = addToolButton(toolLayout, m_nodeActions->addNodeAction(), true);
     toolLayout->addSpacing(grid.lines(1.0 / 6));
-    m_addByRangeButton = addToolButton(toolLayout, m_nodeActions->addByRangeAction(), true);
-    toolLayout->addSpacing(grid.lines(1.0 / 6));
     toolLayout->addWidget(newSeparator());
     toolLayout->addSpacing(grid.lines(1.0 / 6));
     for (QAction *action : m_nodeActions->actionsOnSelectedRows())
@@ -178,14 +165,9 @@ QWidget *NodesPage::buildToolRow()
     connect(fillButton, &QToolButton::clicked, this, [this] {
         m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
     });
-    m_connectionTestButton = newToolButton(u"plug"_s, tr("Test host names"), u"testNamesButton"_s);
-    m_connectionTestButton->setText(tr("Test host names"));
-    m_connectionTestButton->setFocusPolicy(Qt::TabFocus);
-    connect(m_connectionTestButton, &QToolButton::clicked, this, &NodesPage::testConnections);
-    toolLayout->addWidget(m_connectionTestButton);
     toolLayout->addStretch();
     toolLayout->addWidget(m_tabBar, 0, Qt::AlignBottom);
-    row->setCollapsibleButtons({m_connectionTestButton, m_addByRangeButton, m_addNodeButton});
+    row->setCollapsibleButtons({m_addNodeButton});
     return row;
 }
 
@@ -193,8 +175,7 @@ void NodesPage::buildEmptyState()
 {
     m_emptyTablePlaceholder =
         new EmptyState(u"server"_s, tr("No nodes"),
-                       tr("Add a node or a range of nodes, or paste rows from a spreadsheet."),
-                       m_table->viewport());
+                       tr("Add a node, or paste rows from a spreadsheet."), m_table->viewport());
     const auto addButton = [this](QAction *action, const QString &name) {
         QPushButton *button = newButton(withoutMnemonic(action->text()), name);
         button->setIcon(action->icon());
@@ -202,7 +183,6 @@ void NodesPage::buildEmptyState()
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
     };
     addButton(m_nodeActions->addNodeAction(), u"emptyAddNodeButton"_s);
-    addButton(m_nodeActions->addByRangeAction(), u"emptyAddByRangeButton"_s);
     addButton(m_nodeActions->pasteAction(), u"emptyPasteButton"_s);
 }
 
@@ -248,13 +228,6 @@ void NodesPage::showTab(int tabIndex)
     updateTabIcons();
 }
 
-void NodesPage::openRangePopover()
-{
-    const int row = m_table->currentIndex().row();
-    m_rangePopover->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), m_addByRangeButton);
-    m_addByRangeButton->setDown(true);
-}
-
 /// Marks each tab that contains an error or a warning with an icon, except for the current tab.
 void NodesPage::updateTabIcons()
 {
@@ -271,36 +244,6 @@ void NodesPage::updateTabIcons()
                                tabIndex != m_tabBar->currentIndex();
         m_tabBar->setTabIcon(tabIndex, showsIcon ? icon(iconNameOf(*worstSeverity)) : QIcon());
     }
-}
-
-/// Lists the host names that failed the DNS lookup on this computer. They are shown as hints and
-/// not as errors, because the nodes may still be able to resolve them.
-void NodesPage::showUnresolvedHostNames()
-{
-    QList<Issue> issues;
-    for (const ProbeReport &report : m_connectionTests.reports(kHostLookupTestIds)) {
-        if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
-            continue;
-        issues.append({.id = u"name-test"_s,
-                       .severity = Severity::Hint,
-                       .where = report.where,
-                       .message = report.target + u": "_s + report.summary,
-                       .fix = {.label = report.hint}});
-    }
-    m_issueStrip->setPageDetectedIssues(issues);
-    const ConnectionTestCounts counts = m_connectionTests.counts(kHostLookupTestIds);
-    m_connectionTestButton->setIcon(icon(counts.runningCount > 0 ? u"running"_s : u"plug"_s));
-    const QString state = progressText(counts, counts.targetCount - counts.runningCount,
-                                       counts.targetCount, tr("Nothing was changed."));
-    m_connectionTestButton->setToolTip(
-        state.isEmpty() ? tr("Test whether this computer resolves the host names (Ctrl+T)")
-                        : state);
-    emit statusChanged();
-}
-
-void NodesPage::testConnections()
-{
-    m_connectionTests.start(kHostLookupTestIds);
 }
 
 void NodesPage::openPastePopover(const QList<QStringList> &cells)

@@ -2,7 +2,7 @@
 
 /// \file
 /// Declares the wizard's Nodes page, which window/pagetable.cpp creates. The page combines
-/// NodeTableModel, NodeTable and NodeActions with the popovers for ranges and pasted rows.
+/// NodeTableModel, NodeTable and NodeActions with the popover for pasted rows.
 #include "page/planpage.h"
 
 class QLabel;
@@ -11,8 +11,6 @@ class QToolButton;
 
 namespace das {
 
-class AddRangePopover;
-class ConnectionTests;
 class EmptyState;
 class FormRow;
 class IssueStrip;
@@ -31,7 +29,6 @@ public:
     StepStatus status() const override;
     QString helpText() const override;
     bool focusField(const QString &planKey) override;
-    void testConnections() override;
 
 protected:
     void load(const ClusterPlan &plan) override;
@@ -42,9 +39,7 @@ private:
     void buildEmptyState();
     void addAdvancedTabFields();
     void showTab(int tabIndex);
-    void openRangePopover();
     void updateTabIcons();
-    void showUnresolvedHostNames();
     void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
@@ -52,13 +47,9 @@ private:
     NodeActions *m_nodeActions;
     QTabBar *m_tabBar;
     IssueStrip *m_issueStrip;
-    AddRangePopover *m_rangePopover;
     PastePopover *m_pastePopover = nullptr; ///< Created on the first paste.
-    ConnectionTests &m_connectionTests;
     EmptyState *m_emptyTablePlaceholder = nullptr;
     QToolButton *m_addNodeButton = nullptr;
-    QToolButton *m_addByRangeButton = nullptr;
-    QToolButton *m_connectionTestButton = nullptr;
     Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
     FormRow *m_saveProcessorStateRow = nullptr;

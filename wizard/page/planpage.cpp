@@ -6,12 +6,14 @@
 #include "widgets/form.h"
 #include "widgets/issuestrip.h"
 #include "widgets/pagebody.h"
+#include "widgets/passwordfield.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QPushButton>
+#include <QKeyEvent>
+#include <QRadioButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -52,7 +54,16 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
 
 QList<Issue> PlanPage::pageIssues() const
 {
-    return m_session.issuesForSettings(m_editedSettingPrefixes);
+    QList<Issue> issues = m_session.allIssues();
+    issues.removeIf([this](const Issue &issue) {
+        return !matchesAnySettingPrefix(issue.where, m_editedSettingPrefixes);
+    });
+    return issues;
+}
+
+int PlanPage::blockingErrorCount() const
+{
+    return int(countIssues(m_session.issuesForSettings(m_editedSettingPrefixes)).errors);
 }
 
 QList<Issue> PlanPage::missingValueIssues() const
@@ -66,7 +77,7 @@ QList<Issue> PlanPage::missingValueIssues() const
 
 bool PlanPage::isComplete() const
 {
-    return countIssues(pageIssues() + missingValueIssues()).errors == 0 &&
+    return blockingErrorCount() == 0 && countIssues(missingValueIssues()).errors == 0 &&
            reasonNotReady().isEmpty();
 }
 
@@ -89,7 +100,9 @@ void PlanPage::focusInitialField()
     const QList<QWidget *> tabOrderWidgets = tabStops();
     const auto firstFocusableWidget =
         std::ranges::find_if(tabOrderWidgets, [](const QWidget *widget) {
-            return widget->isVisible() && widget->isEnabled() && widget->focusProxy() == nullptr;
+            const auto *choice = qobject_cast<const QRadioButton *>(widget);
+            return widget->isVisible() && widget->isEnabled() && widget->focusProxy() == nullptr &&
+                   (choice == nullptr || choice->isChecked());
         });
     if (firstFocusableWidget != tabOrderWidgets.end())
         (*firstFocusableWidget)->setFocus(Qt::OtherFocusReason);
@@ -116,15 +129,6 @@ void PlanPage::testConnections()
 {
     if (m_connectionPanel != nullptr && m_connectionPanel->isVisibleTo(this))
         m_connectionPanel->startTests();
-}
-
-void PlanPage::focusConnectionTestButton()
-{
-    if (m_connectionPanel == nullptr)
-        return;
-    if (m_form != nullptr)
-        m_form->ensureWidgetVisible(m_connectionPanel);
-    m_connectionPanel->button()->setFocus(Qt::OtherFocusReason);
 }
 
 Form *PlanPage::addForm(QVBoxLayout *layout)
@@ -155,6 +159,15 @@ IssueStrip *PlanPage::newIssueStrip(const QStringList &settingPathPrefixes,
     connect(issueStrip, &IssueStrip::issueActivated, this, &PlanPage::focusField);
     connect(issueStrip, &IssueStrip::fixApplied, this, &PlanPage::focusField);
     return issueStrip;
+}
+
+void PlanPage::keyPressEvent(QKeyEvent *event)
+{
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (isEnter && qobject_cast<PasswordField *>(focusWidget()) != nullptr &&
+        m_connectionPanel != nullptr && m_connectionPanel->counts().notPassedCount > 0)
+        return testConnections();
+    QWizardPage::keyPressEvent(event);
 }
 
 void PlanPage::changeEvent(QEvent *event)

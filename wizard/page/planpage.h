@@ -67,8 +67,10 @@ public:
 
     const QString &heading() const { return m_heading; }
     const QStringList &settingPathPrefixes() const { return m_editedSettingPrefixes; }
-    /// Returns the validation issues of the settings on this page, errors first.
+    /// Returns the part of PlanSession::allIssues() that concerns the settings on this page.
     QList<Issue> pageIssues() const;
+    /// Returns the number of validation errors on this page, which the user must fix to continue.
+    int blockingErrorCount() const;
     /// Returns the issues of this page's required fields that the user has not filled in yet.
     QList<Issue> missingValueIssues() const;
 
@@ -97,8 +99,6 @@ public:
     void focusInitialField();
     /// Starts the connection tests of this page. The shortcut is Ctrl+T.
     virtual void testConnections();
-    /// Scrolls to the button that starts the connection tests and focuses it, if the page has one.
-    virtual void focusConnectionTestButton();
     /// Called when the user presses F8 or Shift+F8. A page can override it to step through its own
     /// items, such as changed files. If it returns false, the wizard steps through the issues.
     virtual bool goToNextItem(bool /*forward*/) { return false; }
@@ -125,7 +125,7 @@ signals:
     /// Asks the wizard to focus the field for the plan setting `planKey`, such as "cluster/domain".
     /// The field may be on another page.
     void goToFieldRequested(const QString &planKey);
-    /// Asks the wizard to switch to the step `stepId`, such as "changes".
+    /// Asks the wizard to switch to the step `stepId`, such as "review".
     void stepRequested(const QString &stepId);
     /// Asks the wizard to open the plan file at `path`. If `path` is empty, the user chooses a
     /// file.
@@ -156,6 +156,8 @@ protected:
     /// The caller must add the widget to a layout.
     IssueStrip *newIssueStrip(const QStringList &settingPathPrefixes, const QString &objectName);
 
+    /// Makes Enter in a password field start the connection tests, until they have passed.
+    void keyPressEvent(QKeyEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:

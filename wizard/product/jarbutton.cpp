@@ -17,6 +17,7 @@ JarButton::JarButton(PlanPage &page, PlanSession &session)
 {
     setObjectName(u"downloadJarsButton"_s);
     setAutoDefault(false);
+    setAccessibleDescription(tr("Downloads the missing JDBC drivers and SVN client libraries."));
     connect(this, &QPushButton::clicked, this, &JarButton::startOrCancelDownloads);
     connect(&m_downloadWatcher, &QFutureWatcherBase::progressValueChanged, this,
             &JarButton::refresh);
@@ -124,7 +125,7 @@ void JarButton::refresh()
     setText(isRunning ? tr("Cancel (%1 of %2 done)")
                             .arg(m_downloadWatcher.progressValue())
                             .arg(m_jarsBeingDownloaded.size())
-                      : tr("Download jars"));
+                      : tr("Download"));
 }
 
 QStringList missingJarNames(const PlanSession &session)

@@ -57,6 +57,29 @@ Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
     return secrets;
 }
 
+/// Returns a cluster domain for a cluster name, because clusters in one network need different
+/// ones.
+QString domainForName(const QString &clusterName)
+{
+    static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
+    static const QRegularExpression leadingOrTrailingPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
+    const QString name = clusterName.toLower()
+                             .replace(invalidCharacters, u"-"_s)
+                             .remove(leadingOrTrailingPunctuation);
+    return name.isEmpty() ? QString(kNewPlanDomain) : name + u".das.domain"_s;
+}
+
+/// Returns the index of the node whose folder or snapshot contains `file`, or -1 if there is none.
+qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
+{
+    const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
+        const QString &path = candidate.snapshotOrHomePath();
+        return !path.isEmpty() && file.startsWith(path) && !file.sliced(path.size()).isEmpty() &&
+               QStringView(u"/:!").contains(file[path.size()]);
+    });
+    return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
+}
+
 } // namespace
 
 /// An undo step that stores complete copies of the plan before and after a change. Plans are cheap
@@ -127,6 +150,10 @@ const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packSurveys);
+        for (Issue &issue : m_issues) {
+            if (issue.fix.label.contains("--fetch-jars"_L1)) // The window has a button instead.
+                issue.fix.label = tr("Click Download on the Review page");
+        }
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
                 return !isMissingValueIssue(issue);
@@ -136,6 +163,44 @@ const QList<Issue> &PlanSession::issues() const
         m_isIssueCacheValid = true;
     }
     return m_issues;
+}
+
+QList<Issue> PlanSession::allIssues() const
+{
+    QList<Issue> all = issues() + importIssues() + m_testIssues;
+    std::stable_sort(all.begin(), all.end(),
+                     [](const Issue &a, const Issue &b) { return a.severity > b.severity; });
+    return all;
+}
+
+QList<Issue> PlanSession::importIssues() const
+{
+    const auto valueIn = [](const ClusterPlan &plan, const Issue &issue) {
+        return valueAt(plan, issue.where).value_or(PlanValue()).value;
+    };
+    QList<Issue> current;
+    for (Issue issue : m_importIssues) {
+        if (valueIn(m_plan, issue) != valueIn(m_importedPlan, issue))
+            continue;
+        // The issue is about the files of one node, even if all nodes share the setting.
+        if (const qsizetype index = indexOfNodeWithFile(m_importedPlan, issue.place.file);
+            index >= 0) {
+            const NodePlan *node = m_plan.node(m_importedPlan.nodes[index].id);
+            if (node == nullptr)
+                continue;
+            issue.where = u"nodes/%1/id"_s.arg(node - m_plan.nodes.constData());
+        }
+        current.append(issue);
+    }
+    return current;
+}
+
+void PlanSession::setImportIssues(const QList<Issue> &issues)
+{
+    m_importIssues = issues;
+    m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
+    m_importedPlan = m_plan;
+    emit issuesChanged();
 }
 
 const QList<Issue> &PlanSession::missingValueIssues() const
@@ -214,7 +279,27 @@ void PlanSession::setSecret(const QString &name, const std::optional<QString> &v
 
 QString PlanSession::name() const
 {
+    if (!m_plan.name.isEmpty())
+        return m_plan.name;
     return m_filePath.isEmpty() ? tr("New plan") : QFileInfo(m_filePath).completeBaseName();
+}
+
+void PlanSession::rename(const QString &clusterName)
+{
+    const auto change = [&, namesDomain = canNameDomain()](ClusterPlan &plan) {
+        plan.name = clusterName;
+        if (namesDomain)
+            plan.cluster.domain = domainForName(clusterName);
+    };
+    update(tr("change of the cluster name"), change, u"name"_s);
+}
+
+QString PlanSession::defaultFolder() const
+{
+    static const QRegularExpression unsafeCharacters(u"\\A\\.|[/\\\\\\p{Cc}]"_s);
+    const QString folderName = m_filePath.isEmpty() ? name().replace(unsafeCharacters, u"-"_s)
+                                                    : QFileInfo(m_filePath).completeBaseName();
+    return QDir::homePath() + u"/das-setup/"_s + folderName;
 }
 
 QString PlanSession::saveStatusText() const
@@ -248,6 +333,8 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
     m_clearedJarKeys.clear();
+    m_testIssues.clear();
+    m_importIssues.clear();
     m_areMissingValuesReported = false;
     m_areAllStepsVisited = !filePath.isEmpty() || hasUnsavedChanges;
     m_isAutoDeriveEnabled =
@@ -282,7 +369,10 @@ Result<> PlanSession::open(const QString &path)
 Result<> PlanSession::save(const QString &path)
 {
     const QString absolutePath = QFileInfo(path).absoluteFilePath();
-    nameDomainAfterPlan(QFileInfo(path).completeBaseName());
+    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && canNameDomain())
+        update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
+            plan.cluster.domain = domainForName(QFileInfo(path).completeBaseName());
+        });
     const Result<ClusterPlan> savedPlan = withSnapshotsBeside(absolutePath, m_plan);
     if (!savedPlan)
         return tl::unexpected(savedPlan.error());
@@ -306,20 +396,11 @@ Result<> PlanSession::save(const QString &path)
     return {};
 }
 
-/// Names the Hazelcast cluster domain after the plan file on the first save, because clusters in
-/// one network need different domains. Does nothing if the user has changed the domain, or has
-/// visited the Deploy page and so may have deployed the old domain.
-void PlanSession::nameDomainAfterPlan(const QString &planName)
+/// Returns false if the user has changed the cluster domain, or has visited the Deploy page and so
+/// may have deployed it.
+bool PlanSession::canNameDomain() const
 {
-    static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
-    static const QRegularExpression leadingOrTrailingPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
-    const QString name =
-        planName.toLower().replace(invalidCharacters, u"-"_s).remove(leadingOrTrailingPunctuation);
-    if (!m_filePath.isEmpty() || isVisited(u"write"_s) || name.isEmpty() ||
-        m_plan.cluster.domain != kNewPlanDomain)
-        return;
-    update(tr("domain named after the plan"),
-           [&name](ClusterPlan &plan) { plan.cluster.domain = name + u".das.domain"_s; });
+    return !isVisited(u"write"_s) && m_plan.cluster.domain == domainForName(m_plan.name);
 }
 
 bool PlanSession::hasFileChangedOnDisk() const

@@ -47,6 +47,18 @@ public:
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.
     const QList<Issue> &issues() const;
+    /// Returns the list from which every count and icon is made: issues(), importIssues() and the
+    /// results of the connection tests, with errors first. Only errors in issues() block a
+    /// deployment, because the others describe the nodes or the view from this computer.
+    QList<Issue> allIssues() const;
+    /// Returns the issues that the import has found in the files of the nodes, except for those
+    /// whose setting has been edited since.
+    QList<Issue> importIssues() const;
+    /// Stores the import's own issues from `issues`. A deployment passes an empty list.
+    void setImportIssues(const QList<Issue> &issues);
+    /// Stores the failures and warnings of the connection tests. ConnectionTests announces the
+    /// change.
+    void setTestIssues(const QList<Issue> &issues) { m_testIssues = issues; }
     /// Returns the issues about required fields of a new plan that are still empty. They are kept
     /// apart from the other issues, so that a new plan does not start out full of errors.
     const QList<Issue> &missingValueIssues() const;
@@ -82,8 +94,12 @@ public:
     /// Returns an ID that identifies the open plan even if it has no file. Starting or opening
     /// another plan generates a new ID.
     QString openPlanId() const { return m_openPlanId; }
-    /// Returns the name of the plan file without its suffix, or "New plan" if there is no file.
+    /// Returns the name of the cluster, or else that of the plan file, or else "New plan".
     QString name() const;
+    /// Sets the name of the cluster. In a new plan, the cluster domain follows the name.
+    void rename(const QString &clusterName);
+    /// Returns the folder for the plan file and its bundles, unless the user chooses other places.
+    QString defaultFolder() const;
     /// Returns whether the user started the plan from scratch, as opposed to opening, importing or
     /// recovering it.
     bool isNew() const { return !m_areAllStepsVisited; }
@@ -138,7 +154,7 @@ private:
     void setPlan(const ClusterPlan &plan);
     void recordNonEmptySettings();
     void fillInDiscoveredJars();
-    void nameDomainAfterPlan(const QString &planName);
+    bool canNameDomain() const;
     bool isMissingValueIssue(const Issue &issue) const;
     void setPackSurveys(const PackSurveys &packs);
 
@@ -162,6 +178,9 @@ private:
     /// are remembered so that the automatic search for jars does not fill them in again.
     QSet<QString> m_clearedJarKeys;
     bool m_areMissingValuesReported = false;
+    QList<Issue> m_testIssues;
+    QList<Issue> m_importIssues;
+    ClusterPlan m_importedPlan; ///< The plan to which the paths in m_importIssues refer.
     mutable QList<Issue> m_issues;
     mutable QList<Issue> m_missingValueIssues;
     mutable bool m_isIssueCacheValid = false;

@@ -17,7 +17,6 @@ namespace {
 constexpr qsizetype kMaxRecentPlans = 10;
 
 const QString kRecentPlansKey = u"recentPlans"_s;
-const QString kCompletedRunbookStepsKey = u"doneSteps"_s;
 const QString kPlansCreatedInWizardKey = u"begunPlans"_s;
 
 QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
@@ -61,22 +60,6 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
     const QString product = profile != nullptr ? profile->title : plan->product;
     return {path, QString(product).remove(u"WSO2 "_s), QLocale().toString(plan->nodes.size()),
             saved};
-}
-
-QStringList completedRunbookSteps(const QString &path)
-{
-    return QSettings().value(kCompletedRunbookStepsKey).toMap().value(path).toStringList();
-}
-
-void setCompletedRunbookSteps(const QString &path, const QStringList &ids)
-{
-    QSettings settings;
-    QVariantMap completedStepsByPlan = settings.value(kCompletedRunbookStepsKey).toMap();
-    const QStringList storedPaths = settings.value(kRecentPlansKey).toStringList();
-    completedStepsByPlan.removeIf(
-        [&storedPaths](auto entry) { return !storedPaths.contains(entry.key()); });
-    completedStepsByPlan.insert(path, ids);
-    settings.setValue(kCompletedRunbookStepsKey, completedStepsByPlan);
 }
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)

@@ -27,11 +27,6 @@ struct RecentPlan {
 /// needed to format the modification time as, for example, "today 14:02".
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 
-/// Returns the IDs of the steps in the runbook (the commands to run by hand) that the user has
-/// marked as done. They are remembered as long as the plan file is among the recent plans.
-QStringList completedRunbookSteps(const QString &path);
-void setCompletedRunbookSteps(const QString &path, const QStringList &ids);
-
 /// Returns whether the plan file was created in the wizard, as opposed to imported from a cluster.
 /// The result is false if the file was changed outside the wizard.
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent);

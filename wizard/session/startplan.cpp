@@ -27,14 +27,17 @@ QList<Pattern> supportedPatterns(const QString &productId)
     return profile != nullptr ? profile->patterns : QList<Pattern>{Pattern::FullyDistributed};
 }
 
-/// Creates a fresh plan, and copies into it the jar paths and the product pack that the user chose
-/// in `previousPlan`.
+/// Creates a fresh plan, and copies into it the name, the jar paths and the product pack that the
+/// user chose in `previousPlan`.
 ClusterPlan createPlanKeepingFiles(const ClusterPlan &previousPlan, const QString &productId,
                                    Pattern pattern)
 {
     ClusterPlan plan = createInitialPlan(pattern, productId);
     copyJarSettings(previousPlan, plan);
     plan.source = previousPlan.source;
+    plan.name = previousPlan.name;
+    if (!plan.name.isEmpty())
+        plan.cluster.domain = previousPlan.cluster.domain;
     return plan;
 }
 
@@ -55,7 +58,8 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
     plan.cluster.domain = kNewPlanDomain;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
-    plan.deploymentSync.kind = sample.deploymentSync.kind;
+    plan.deploymentSync.kind =
+        pattern == Pattern::MinimumHa ? SyncKind::None : sample.deploymentSync.kind;
     if (pattern == Pattern::Custom)
         return plan;
     for (const NodePlan &node : sample.nodes) {

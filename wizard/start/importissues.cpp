@@ -10,10 +10,8 @@
 
 #include <QClipboard>
 #include <QPushButton>
-#include <QTabWidget>
 
 #include <algorithm>
-#include <iterator>
 
 namespace das {
 
@@ -41,9 +39,7 @@ ImportIssues::ImportIssues(QWidget *host)
       m_counts(new SecondaryLabel),
       m_list(new IssuesView(u"readingList"_s, tr("Import results"))),
       m_fix(newButton({}, u"readingFixButton"_s)),
-      m_tabs(new QTabWidget),
-      m_left(addSettings(u"leftSettingsTable"_s)),
-      m_taken(addSettings(u"takenSettingsTable"_s))
+      m_unmanagedPart(createUnmanagedPart())
 {
     setObjectName(u"readingFindings"_s);
     setAccessibleName(m_list->accessibleName());
@@ -54,12 +50,7 @@ ImportIssues::ImportIssues(QWidget *host)
     layout->addWidget(m_counts);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_fix, 0, Qt::AlignLeading);
-    layout->addWidget(m_tabs, 1);
-    auto *unmanaged =
-        new SecondaryLabel(tr("DAS Setup does not manage these settings and never changes them."));
-    layout->addWidget(unmanaged);
-    connect(m_tabs, &QTabWidget::currentChanged, unmanaged,
-            [unmanaged](int tab) { unmanaged->setVisible(tab == 0); });
+    layout->addWidget(m_unmanagedPart, 1);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &ImportIssues::showFix);
     connect(m_fix, &QPushButton::clicked, this,
@@ -71,19 +62,24 @@ ImportIssues::ImportIssues(QWidget *host)
     });
 }
 
-RowsModel<ImportSummaryRow> *ImportIssues::addSettings(const QString &objectName)
+QWidget *ImportIssues::createUnmanagedPart()
 {
     const QList<RowColumn<ImportSummaryRow>> columns{{tr("Setting"), &ImportSummaryRow::name},
                                                      {tr("Value"), &ImportSummaryRow::value},
                                                      {tr("Where"), &ImportSummaryRow::nodes},
                                                      {tr("File"), &ImportSummaryRow::file}};
-    auto *model = new RowsModel<ImportSummaryRow>(columns, this);
-    auto *table = new PlanTable(objectName);
-    table->setModel(model);
-    table->setMinColumnChars({34, 30, 14, 16});
-    table->setVisibleRowRange(kMaxTableRows, kMaxTableRows);
-    m_tabs->addTab(table, {});
-    return model;
+    m_unmanagedSettings = new RowsModel<ImportSummaryRow>(columns, this);
+    auto *table = new PlanTable(u"leftSettingsTable"_s);
+    table->setAccessibleName(tr("Settings that are not managed"));
+    table->setModel(m_unmanagedSettings);
+    table->setVisibleRowRange(1, kMaxTableRows);
+    table->fitColumnsToWidth();
+    auto *part = new QWidget;
+    auto *layout = newLayout<QVBoxLayout>(part);
+    layout->addWidget(
+        new SecondaryLabel(tr("DAS Setup does not manage these settings and never changes them.")));
+    layout->addWidget(table);
+    return part;
 }
 
 QLayout *ImportIssues::buildFooter()
@@ -92,16 +88,16 @@ QLayout *ImportIssues::buildFooter()
     connect(copy, &QPushButton::clicked, this, &ImportIssues::copyAll);
     QPushButton *close = newButton(tr("Close"), u"closeReadingButton"_s);
     connect(close, &QPushButton::clicked, this, &ImportIssues::closeAndReturnFocus);
-    QPushButton *topology = newButton(tr("Show &topology"), u"readingTopologyButton"_s);
-    connect(topology, &QPushButton::clicked, this, [this] {
+    QPushButton *review = newButton(tr("&Review"), u"readingReviewButton"_s);
+    connect(review, &QPushButton::clicked, this, [this] {
         closeAndReturnFocus();
-        emit topologyRequested();
+        emit reviewRequested();
     });
     auto *footer = newLayout<QHBoxLayout>();
     footer->addWidget(copy);
     footer->addStretch(1);
     footer->addWidget(close);
-    footer->addWidget(topology);
+    footer->addWidget(review);
     return footer;
 }
 
@@ -124,15 +120,10 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_list->selectFirstIssue();
     showFix();
     m_list->setVisible(!rows.isEmpty());
-    QList<ImportSummaryRow> left;
-    QList<ImportSummaryRow> taken;
-    std::ranges::partition_copy(cluster.settings, std::back_inserter(taken),
-                                std::back_inserter(left), &ImportSummaryRow::isPlanned);
-    m_left->setRows(left);
-    m_taken->setRows(taken);
-    m_tabs->setTabText(0, tr("Not managed (%1)").arg(left.size()));
-    m_tabs->setTabText(1, tr("Imported (%1)").arg(taken.size()));
-    m_tabs->setCurrentIndex(left.isEmpty() ? 1 : 0);
+    QList<ImportSummaryRow> unmanaged = cluster.settings;
+    unmanaged.removeIf([](const ImportSummaryRow &row) { return row.isPlanned; });
+    m_unmanagedSettings->setRows(unmanaged);
+    m_unmanagedPart->setVisible(!unmanaged.isEmpty());
     openAt(anchor, Grid(this).chars(kTableWidth));
 }
 

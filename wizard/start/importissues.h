@@ -5,7 +5,6 @@
 
 class QLabel;
 class QPushButton;
-class QTabWidget;
 
 namespace das {
 
@@ -16,8 +15,8 @@ class RowsModel;
 /// "2 errors, 1 warning, 1 hint", or that nothing was found.
 QString countsOf(const QList<Issue> &issues);
 
-/// What was found in the homes of a cluster: what disagrees, what no write touches, and what the
-/// plan has now.
+/// Shows the issues of an import, and the settings that it has found but that a plan does not
+/// manage.
 class ImportIssues : public Popover {
     Q_OBJECT
 
@@ -30,11 +29,11 @@ signals:
     /// The user wants to see the field of that key of the plan.
     void activated(const QString &where);
     void fixRequested(const das::Issue &issue);
-    void topologyRequested();
+    void reviewRequested();
 
 private:
+    QWidget *createUnmanagedPart();
     QLayout *buildFooter();
-    RowsModel<ImportSummaryRow> *addSettings(const QString &objectName);
     void copyAll() const;
     void showFix();
 
@@ -43,9 +42,8 @@ private:
     IssuesView *m_list;
     QList<Issue> m_issues; ///< one for each of its rows
     QPushButton *m_fix;
-    QTabWidget *m_tabs;
-    RowsModel<ImportSummaryRow> *m_left;
-    RowsModel<ImportSummaryRow> *m_taken;
+    RowsModel<ImportSummaryRow> *m_unmanagedSettings = nullptr;
+    QWidget *m_unmanagedPart;
 };
 
 } // namespace das

@@ -2,6 +2,7 @@
 
 #include "export/samplepackzip.h"
 #include "pack/jardownloads.h"
+#include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "product/packchoice.h"
 #include "profile/productprofile.h"
@@ -12,6 +13,7 @@
 #include "start/patternpicture.h"
 #include "start/productchoice.h"
 #include "start/readclusterpopover.h"
+#include "support/text.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -38,6 +40,10 @@ namespace das {
 
 namespace {
 
+/// The name becomes a file name, which has at most 255 bytes.
+constexpr int kMaxClusterNameLength = 60;
+constexpr qreal kClusterNameWidthChars = 36;
+
 /// The one file that is dragged, unless it is a plan, which the window opens.
 QString draggedZip(const QMimeData &data)
 {
@@ -50,10 +56,10 @@ QString draggedZip(const QMimeData &data)
 
 StartPage::StartPage(PlanSession &session)
     : PlanPage(session, u"start"_s,
-               tr("Choose a product and a deployment pattern, or open an existing plan."))
+               tr("Name the cluster and choose its product, or open an existing plan."))
 {
     const Grid grid(this);
-    body()->addSpacing(grid.lines(4.3)); // until addRest()
+    body()->addSpacing(grid.lines(6.4)); // addRest() replaces this space with the fields.
     body()->addSpacing(grid.lines(1.0 / 2));
     addCards();
     body()->addStretch(1);
@@ -68,20 +74,29 @@ StepStatus StartPage::status() const
 
 QString StartPage::reasonNotReady() const
 {
-    return m_pack == nullptr ? QString() : m_pack->reasonNotReady();
+    if (m_pack != nullptr && !m_pack->reasonNotReady().isEmpty())
+        return m_pack->reasonNotReady();
+    const bool isBlankPlan = session().isNew() && session().filePath().isEmpty() &&
+                             std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::ip);
+    return isBlankPlan && plan().name.isEmpty() ? tr("Enter a name for the cluster") : QString();
 }
 
 bool StartPage::focusField(const QString &where)
 {
     if (m_pack == nullptr || where != "source"_L1)
         return false;
-    m_pack->findChild<QLineEdit *>()->setFocus(Qt::OtherFocusReason);
+    // While both fields are empty, the user begins with the name.
+    const bool isBlank = plan().name.isEmpty() && plan().source.isEmpty() && session().isNew();
+    (isBlank ? m_name : m_pack->findChild<QLineEdit *>())->setFocus(Qt::OtherFocusReason);
     return true;
 }
 
 QString StartPage::helpText() const
 {
-    return tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
+    return tr("Enter a name for the cluster. The plan then saves itself in the folder das-setup of "
+              "your home folder.") +
+           u"\n\n"_s +
+           tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
               "was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines "
               "which files change. Do not use a pack that has been started: all nodes would share "
               "its node ID. You can plan without a pack, but not create bundles.") +
@@ -96,6 +111,8 @@ QString StartPage::helpText() const
 void StartPage::load(const ClusterPlan &plan)
 {
     if (m_pack != nullptr) {
+        if (m_name->text().trimmed() != plan.name)
+            m_name->setText(plan.name);
         m_pack->load(plan);
         m_product->load(plan);
     }
@@ -162,13 +179,18 @@ void StartPage::addRest()
     });
     showReading();
     const QList<QWidget *> later = tabStops();
+    QWidget *nameRow = createNameRow();
     m_product = new ProductChoice(session());
     m_pack = new PackChoice(*this, session());
     delete body()->takeAt(0);
-    body()->insertWidget(0, m_pack);
-    body()->insertWidget(1, m_product);
-    m_product->findChild<QLabel *>()->setMinimumWidth(
-        m_pack->findChild<QLabel *>()->sizeHint().width());
+    const QList<QWidget *> rows{nameRow, m_pack, m_product};
+    int labelWidth = 0;
+    for (QWidget *row : rows) {
+        body()->insertWidget(int(rows.indexOf(row)), row);
+        labelWidth = std::max(labelWidth, row->findChild<QLabel *>()->sizeHint().width());
+    }
+    for (QWidget *row : rows)
+        row->findChild<QLabel *>()->setMinimumWidth(labelWidth);
     QList<QWidget *> stops = tabStops();
     stops.removeIf([&later](const QWidget *stop) { return later.contains(stop); });
     stops += later;
@@ -177,8 +199,30 @@ void StartPage::addRest()
     if (!isVisible())
         return;
     reload();
+    nameRow->show();
     m_pack->show();
     focusInitialField();
+}
+
+QWidget *StartPage::createNameRow()
+{
+    const Setting &setting = *settingForPlanKey(u"name"_s);
+    auto *row = new QWidget;
+    auto *label = new QLabel(Text::tr(setting.label), row);
+    m_name = new QLineEdit(plan().name, row);
+    m_name->setObjectName(u"clusterNameEdit"_s);
+    m_name->setPlaceholderText(tr("such as Orders"));
+    m_name->setMaxLength(kMaxClusterNameLength);
+    m_name->setMaximumWidth(Grid(this).chars(kClusterNameWidthChars));
+    setHelp(*m_name, Text::tr(setting.help));
+    label->setBuddy(m_name);
+    connect(m_name, &QLineEdit::textEdited, this,
+            [this](const QString &text) { session().rename(text.trimmed()); });
+    auto *layout = newLayout<QHBoxLayout>(row, 2.0 / 3);
+    layout->addWidget(label);
+    layout->addWidget(m_name, 1);
+    layout->addStretch();
+    return row;
 }
 
 void StartPage::addCards()
@@ -287,7 +331,7 @@ void StartPage::openExample()
     ClusterPlan example = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     example.name = tr("Example");
     example.source = *pack;
-    emit newPlanRequested(example, [this] { emit stepRequested(u"topology"_s); });
+    emit newPlanRequested(example, [this] { emit stepRequested(u"review"_s); });
 }
 
 void StartPage::readCluster(const QStringList &homes)
@@ -307,6 +351,7 @@ void StartPage::begin(const ImportedCluster &cluster)
 {
     emit newPlanRequested(cluster.plan, [this, cluster] {
         m_cluster = cluster;
+        session().setImportIssues(cluster.issues);
         showReading();
         showIssues();
     });
@@ -329,8 +374,8 @@ void StartPage::showIssues()
         m_issues = new ImportIssues(window());
         connect(m_issues, &ImportIssues::activated, this, &StartPage::goToFieldRequested);
         connect(m_issues, &ImportIssues::fixRequested, this, &StartPage::fix);
-        connect(m_issues, &ImportIssues::topologyRequested, this,
-                [this] { emit stepRequested(u"topology"_s); });
+        connect(m_issues, &ImportIssues::reviewRequested, this,
+                [this] { emit stepRequested(u"review"_s); });
     }
     m_issues->openFor(*m_cluster, m_issuesButton);
 }

@@ -7,6 +7,7 @@
 
 #include <optional>
 
+class QLineEdit;
 class QPushButton;
 
 namespace das {
@@ -43,6 +44,7 @@ protected:
 
 private:
     void addRest();
+    QWidget *createNameRow();
     void addCards();
     void addTrialButtons();
     void addButtonRow(const QString &title, const QList<QPushButton *> &buttons);
@@ -58,6 +60,7 @@ private:
     void showIssues();
     void fix(const Issue &issue);
 
+    QLineEdit *m_name = nullptr;
     PackChoice *m_pack = nullptr;
     ProductChoice *m_product = nullptr;
     QMap<Pattern, ChoiceCard *> m_cards;

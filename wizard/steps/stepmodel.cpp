@@ -18,25 +18,15 @@ QString accessibleText(const Step &step)
 
 void StepModel::setSteps(const QList<Step> &steps)
 {
-    QList<Row> rows;
-    for (const Step &step : steps) {
-        if (rows.isEmpty() || rows.last().step.section != step.section)
-            rows.append({.isHeading = true, .step = {.section = step.section}});
-        rows.append({.isHeading = false, .step = step});
-    }
-    const bool sameShape = std::ranges::equal(rows, m_rows, [](const Row &a, const Row &b) {
-        return a.isHeading == b.isHeading && a.step.id == b.step.id;
-    });
-    if (!sameShape) {
+    if (!std::ranges::equal(steps, m_steps, {}, &Step::id, &Step::id)) {
         beginResetModel();
-        m_rows = rows;
+        m_steps = steps;
         endResetModel();
         return;
     }
-    for (qsizetype i = 0; i < rows.size(); ++i) {
-        if (m_rows[i].step == rows[i].step)
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        if (std::exchange(m_steps[i], steps[i]) == steps[i])
             continue;
-        m_rows[i] = rows[i];
         const QModelIndex changed = index(static_cast<int>(i));
         emit dataChanged(changed, changed);
     }
@@ -44,40 +34,35 @@ void StepModel::setSteps(const QList<Step> &steps)
 
 QModelIndex StepModel::indexOfStep(const QString &id) const
 {
-    const auto found = std::ranges::find_if(
-        m_rows, [&id](const Row &row) { return !row.isHeading && row.step.id == id; });
-    return found == m_rows.end() ? QModelIndex()
-                                 : index(static_cast<int>(std::distance(m_rows.begin(), found)));
+    const auto found = std::ranges::find(m_steps, id, &Step::id);
+    return found == m_steps.end() ? QModelIndex()
+                                  : index(static_cast<int>(std::distance(m_steps.begin(), found)));
 }
 
 int StepModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_steps.size());
 }
 
 QVariant StepModel::data(const QModelIndex &index, int role) const
 {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return {};
-    const Row &row = m_rows[index.row()];
-    if (row.isHeading) {
-        const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole;
-        return isText ? sectionTitle(row.step.section) : QVariant();
-    }
+    const Step &step = m_steps[index.row()];
     switch (role) {
     case Qt::DisplayRole:
-        return row.step.title;
+        return step.title;
     case Qt::AccessibleTextRole:
-        return accessibleText(row.step);
+        return accessibleText(step);
     case Qt::ToolTipRole:
     case SummaryRole:
-        return row.step.status.summary;
+        return step.status.summary;
     case IdRole:
-        return row.step.id;
+        return step.id;
     case StateRole:
-        return QVariant::fromValue(row.step.status.state);
+        return QVariant::fromValue(step.status.state);
     case CurrentRole:
-        return row.step.isCurrent;
+        return step.isCurrent;
     default:
         return {};
     }
@@ -85,10 +70,10 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
 
 Qt::ItemFlags StepModel::flags(const QModelIndex &index) const
 {
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid) || m_rows[index.row()].isHeading)
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return Qt::NoItemFlags;
-    return m_rows[index.row()].step.isReachable ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
-                                                : Qt::ItemIsSelectable;
+    return m_steps[index.row()].isReachable ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
+                                            : Qt::ItemIsSelectable;
 }
 
 } // namespace das

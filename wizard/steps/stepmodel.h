@@ -9,11 +9,10 @@
 
 namespace das {
 
-/// One row of the side list.
+/// One row of the list of steps in the side panel.
 struct Step {
     QString id = {};
     QString title = {};
-    StepSection section = StepSection::Plan;
     StepStatus status = {};
     bool isReachable = false;
     bool isCurrent = false;
@@ -21,17 +20,12 @@ struct Step {
     bool operator==(const Step &) const = default;
 };
 
-/// The steps of the side list, with a heading before the first one of each section.
+/// The model of the list of steps in the side panel.
 class StepModel : public QAbstractListModel {
     Q_OBJECT
 
 public:
-    enum Role : int {
-        IdRole = Qt::UserRole, ///< empty: a heading
-        StateRole,
-        SummaryRole,
-        CurrentRole,
-    };
+    enum Role : int { IdRole = Qt::UserRole, StateRole, SummaryRole, CurrentRole };
 
     using QAbstractListModel::QAbstractListModel;
 
@@ -43,13 +37,7 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
 private:
-    /// A row of the list: a step, or the heading of a section.
-    struct Row {
-        bool isHeading = false;
-        Step step; ///< For a heading, only the section is set.
-    };
-
-    QList<Row> m_rows;
+    QList<Step> m_steps;
 };
 
 } // namespace das

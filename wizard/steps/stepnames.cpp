@@ -14,23 +14,22 @@ namespace {
 struct StepName {
     QLatin1StringView id;
     const char *title;
-    QLatin1StringView keys = {}; ///< of the plan that its page shows, separated by blanks
+    /// The top-level keys of the plan that the step's page edits, separated by spaces.
+    QLatin1StringView keys = {};
 };
 constexpr std::array kStepNames{
-    StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Start"), "source product pattern"_L1},
+    StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
+             "name source product pattern"_L1},
+    StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes"),
+             "nodes cluster spark eventProcessor"_L1},
     StepName{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases"),
              "connections databases registry"_L1},
     StepName{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store"),
              "eventStore hosts"_L1},
-    StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes and roles"),
-             "nodes cluster spark eventProcessor"_L1},
-    StepName{"deployment-synchronizer"_L1,
-             QT_TRANSLATE_NOOP("das::StepNames", "Deployment synchronizer"),
+    StepName{"deployment-synchronizer"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Synchronizer"),
              "deploymentSync svn"_L1},
-    StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology")},
-    StepName{"changes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Changes")},
+    StepName{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review")},
     StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy"), "ssh"_L1},
-    StepName{"next-steps"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Runbook")},
     StepName{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
 };
 
@@ -72,7 +71,7 @@ QString stepOfKey(const QString &where)
 QString namingPages(QString text, QString *step)
 {
     static const QList<std::pair<QString, QString>> verbs{
-        {u"das-setup diff"_s, u"changes"_s},
+        {u"das-setup diff"_s, u"review"_s},
         {u"das-setup deploy --local"_s, u"write"_s},
         {u"das-setup databases"_s, u"databases"_s}};
     for (const auto &[verb, id] : verbs) {
@@ -85,19 +84,6 @@ QString namingPages(QString text, QString *step)
             *step = id;
     }
     return text;
-}
-
-QString sectionTitle(StepSection section)
-{
-    switch (section) {
-    case StepSection::Plan:
-        return QCoreApplication::translate("das::StepNames", "Plan");
-    case StepSection::Review:
-        return QCoreApplication::translate("das::StepNames", "Review");
-    case StepSection::Deliver:
-        break;
-    }
-    return QCoreApplication::translate("das::StepNames", "Run");
 }
 
 } // namespace das

@@ -4,24 +4,23 @@
 
 namespace das {
 
+/// The purpose of a step: to enter the plan, to review it, or to run the cluster.
 enum class StepSection : quint8 { Plan, Review, Deliver };
 
 /// Returns the IDs of all steps, in their order.
 QStringList stepIds();
 
-/// "Nodes and roles" of "nodes", in the language that the program speaks now.
+/// Returns the translated title of a step, such as "Event store" for "event-store".
 QString stepTitle(const QString &id);
 
-/// The keys of the plan that the page of a step shows: "eventStore", "hosts".
+/// Returns the top-level keys of the plan that the step's page edits, such as "eventStore".
 QStringList stepKeys(const QString &id);
-/// The step whose page has the field of "cluster/domain"; empty if there is none.
+/// Returns the step whose page edits the setting `where`, such as "cluster/domain", or an empty
+/// string if there is none.
 QString stepOfKey(const QString &where);
 
-/// A text for all front ends as the window says it: "das-setup diff" is "page Changes" here. `step`
-/// becomes the page that it names, if it names one.
+/// Replaces the commands in a text of the model, such as "das-setup diff", by the pages that do the
+/// same. If `step` is not null, it receives the ID of the page that the text then names.
 QString namingPages(QString text, QString *step = nullptr);
-
-/// "Plan", "Review" or "Deliver".
-QString sectionTitle(StepSection section);
 
 } // namespace das

@@ -44,8 +44,7 @@ StepStatus shownStatus(const StepStatus &own, bool visited, const QList<Issue> &
         return own;
     if (!visited)
         return {.summary = {}, .state = StepState::NotVisited};
-    IssueCounts counts = countIssues(issues);
-    counts.warnings += own.warnings;
+    const IssueCounts counts = countIssues(issues);
     const QString found = countsText(counts);
     if (found.isEmpty())
         return own;

@@ -7,20 +7,20 @@
 
 namespace das {
 
-/// Where a step stands. A failed connection makes a step a warning, never an error.
+/// The state of a step, which determines its icon.
 enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, Locked, NotNeeded };
 
-/// What a page says about itself in the side list.
+/// The state and summary of a step in the side panel. A page reports them without regard to issues.
 struct StepStatus {
-    QString summary = {}; ///< its value in few words: "2 Spark masters", "1 connection not proved"
-    StepState state = StepState::Complete; ///< without the issues of its fields
-    int warnings = 0;     ///< counted together with the issues: of connection tests
-    QString subject = {}; ///< stands before the counts of issues: "7 nodes" in "7 nodes, 1 error"
+    QString summary = {}; ///< A few words about the page's values, such as "2 Spark masters".
+    StepState state = StepState::Complete;
+    QString subject =
+        {}; ///< The text before the issue counts, such as "7 nodes" in "7 nodes, 1 error".
 
     bool operator==(const StepStatus &) const = default;
 };
 
-/// A state in a cell of a table: an icon of resources/icons, and words for it.
+/// A state in a table cell: the name of an icon in resources/icons, and its text.
 struct StateText {
     QString icon;
     QString words;
@@ -28,9 +28,9 @@ struct StateText {
     bool operator==(const StateText &) const = default;
 };
 
-/// An empty text stays empty.
+/// Appends a full stop to `text` unless it is empty or has one.
 QString withFullStop(const QString &text);
-/// `sentence`, then what to do as a sentence of its own where only a person can do it.
+/// Returns `sentence`, followed by the advice of `fix` if the user must apply the fix by hand.
 QString withAdvice(const QString &sentence, const Fix &fix);
 
 struct IssueCounts {
@@ -39,15 +39,15 @@ struct IssueCounts {
     qsizetype hints = 0;
 };
 IssueCounts countIssues(const QList<Issue> &issues);
-/// "1 error, 2 warnings"; hints are not named.
+/// Returns a text such as "1 error, 2 warnings". Hints are not counted.
 QString countsText(const IssueCounts &counts);
 
-/// What the side list shows: the page's own status together with the issues of its fields.
+/// Combines the status that a page reports with the issues of its settings.
 StepStatus shownStatus(const StepStatus &own, bool visited, const QList<Issue> &issues);
 
-/// The icon of a state, of resources/icons.
+/// Returns the name of the state's icon in resources/icons.
 QString stepIconName(StepState state);
-/// The state in a word, for readers: "error".
+/// Returns a word for screen readers, such as "error".
 QString stepStateName(StepState state);
 
 } // namespace das

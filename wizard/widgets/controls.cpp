@@ -3,14 +3,18 @@
 #include "look/colours.h"
 #include "look/icons.h"
 #include "support/literals.h"
+#include "support/text.h"
+#include "widgets/screenreader.h"
 
 #include <QAbstractItemView>
+#include <QClipboard>
 #include <QEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <QTabBar>
+#include <QTimer>
 #include <QToolButton>
 
 namespace das {
@@ -82,6 +86,15 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
     button->setToolTip(withoutMnemonic(text));
     button->setAccessibleName(button->toolTip());
     return button;
+}
+
+void copyWithFeedback(const QString &text, QAbstractButton &button)
+{
+    QGuiApplication::clipboard()->setText(text);
+    button.setIcon(icon(u"ok"_s));
+    announce(button, Text::tr("Copied"));
+    QTimer::singleShot(std::chrono::seconds(2), &button,
+                       [&button] { button.setIcon(icon(u"copy"_s)); });
 }
 
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,

@@ -60,14 +60,6 @@ void IssueStrip::setSettingPathPrefixes(const QStringList &settingPathPrefixes)
     rebuildRows();
 }
 
-void IssueStrip::setPageDetectedIssues(const QList<Issue> &issues)
-{
-    if (issues.isEmpty() && m_pageDetectedIssues.isEmpty())
-        return;
-    m_pageDetectedIssues = issues;
-    rebuildRows();
-}
-
 void IssueStrip::collapseToMakeRoomFor(QTableView &table)
 {
     m_table = &table;
@@ -196,7 +188,7 @@ void IssueStrip::focusRow(int index) const
 void IssueStrip::rebuildRows()
 {
     const int focusedRow = focusedRowIndex();
-    QList<Issue> issues = m_pageDetectedIssues + m_session.issuesForSettings(m_settingPathPrefixes);
+    QList<Issue> issues = m_session.issuesForSettings(m_settingPathPrefixes);
     if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_rowsWidget != nullptr)
         return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
@@ -272,7 +264,6 @@ void IssueStrip::openIssuePopover()
         connect(m_fullListInPopover, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
     }
     m_fullListInPopover->m_showsAllIssues = true;
-    m_fullListInPopover->setPageDetectedIssues(m_pageDetectedIssues);
     m_popover->openAt(this, Grid(this).chars(kPopoverWidthChars));
 }
 

@@ -24,9 +24,6 @@ public:
     /// `settingPathPrefixes`, such as "nodes". The strip updates itself when the issues change.
     IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QWidget *parent);
     void setSettingPathPrefixes(const QStringList &settingPathPrefixes);
-    /// Adds issues that the page found itself, such as failed connection tests, to the list of
-    /// validation issues. Each call replaces the issues of the previous call.
-    void setPageDetectedIssues(const QList<Issue> &issues);
     /// Makes this issue list collapse to one line whenever `table`, the table above it, would
     /// otherwise show too few rows. The user can then open the full list in a popover.
     void collapseToMakeRoomFor(QTableView &table);
@@ -65,7 +62,6 @@ private:
 
     PlanSession &m_session;
     QStringList m_settingPathPrefixes;
-    QList<Issue> m_pageDetectedIssues;
     QScrollArea *m_scrollArea;
     QWidget *m_rowsWidget = nullptr;
     const QTableView *m_table = nullptr;

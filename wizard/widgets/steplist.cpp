@@ -43,18 +43,6 @@ struct StepRowGeometry {
     QRect summary;
 };
 
-void paintHeading(QPainter *painter, const QStyleOptionViewItem &option, const QString &text)
-{
-    const Grid grid(QApplication::font());
-    painter->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-    painter->setPen(secondaryTextColour(option.palette, QPalette::Base));
-    const QRect line = option.rect.adjusted(grid.lines(3.0 / 4), 0, 0, -grid.lines(1.0 / 6));
-    painter->drawText(QStyle::visualRect(option.direction, option.rect, line),
-                      static_cast<int>(Qt::AlignBottom |
-                                       QStyle::visualAlignment(option.direction, Qt::AlignLeft)),
-                      text);
-}
-
 /// Drops comma-separated parts from the end of `text` until it fits into `width` pixels: "2 errors,
 /// 1 warning" becomes "2 errors". The first part is elided if it is still too wide.
 QString shortenedToFit(const QString &text, const QFont &font, int width)
@@ -69,7 +57,7 @@ QString shortenedToFit(const QString &text, const QFont &font, int width)
     return shortenedText;
 }
 
-/// Paints a step with its state icon, title and summary, or a section heading.
+/// Paints a step with its state icon, title and summary.
 class StepDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -85,11 +73,6 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     const QString title = index.data(Qt::DisplayRole).toString();
-    if (index.data(StepModel::IdRole).isNull()) {
-        paintHeading(painter, option, title);
-        painter->restore();
-        return;
-    }
     const StepRowGeometry geometry(option.rect);
     const auto toVisualRect = [&option](const QRect &rect) {
         return QStyle::visualRect(option.direction, option.rect, rect);
@@ -139,12 +122,11 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->restore();
 }
 
-QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
+QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option,
+                             const QModelIndex & /*index*/) const
 {
     const Grid grid(QApplication::font());
     const int width = option.rect.width();
-    if (index.data(StepModel::IdRole).isNull())
-        return {width, index.row() == 0 ? grid.lines(3.0 / 2) : grid.lines(11.0 / 6)};
     const int summary = QFontMetrics(scaledFont(QApplication::font(), 0.9)).height();
     return {width, QFontMetrics(QApplication::font()).height() + summary + grid.lines(2.0 / 5)};
 }
@@ -162,6 +144,7 @@ StepList::StepList(StepModel &model, QWidget *parent) : QListView(parent)
     setEditTriggers(QAbstractItemView::NoEditTriggers);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    setSpacing(Grid(this).lines(1.0 / 8));
     setMouseTracking(true);
     connect(this, &QListView::clicked, this, &StepList::activateStep);
 }

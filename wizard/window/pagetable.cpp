@@ -4,11 +4,9 @@
 #include "databases/databasespage.h"
 #include "deploy/deploypage.h"
 #include "deploymentsync/deploymentsyncpage.h"
-#include "diagram/topologypage.h"
 #include "eventstore/eventstorepage.h"
 #include "nodes/nodespage.h"
-#include "review/changespage.h"
-#include "runbook/runbookpage.h"
+#include "review/reviewpage.h"
 #include "start/startpage.h"
 
 namespace das {
@@ -28,14 +26,12 @@ const QList<PageEntry> &pageTable()
 {
     static const QList<PageEntry> pages{
         makePageEntry<StartPage>(u"start"_s, StepSection::Plan),
+        makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan),
         makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan),
         makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan),
-        makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan),
         makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
-        makePageEntry<TopologyPage>(u"topology"_s, StepSection::Review),
-        makePageEntry<ChangesPage>(u"changes"_s, StepSection::Review),
+        makePageEntry<ReviewPage>(u"review"_s, StepSection::Review),
         makePageEntry<DeployPage>(u"write"_s, StepSection::Deliver),
-        makePageEntry<RunbookPage>(u"next-steps"_s, StepSection::Deliver),
         makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Deliver),
     };
     return pages;

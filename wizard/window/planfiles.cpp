@@ -4,6 +4,7 @@
 #include "session/recentplans.h"
 #include "session/startplan.h"
 
+#include <QDir>
 #include <QDropEvent>
 #include <QFileInfo>
 #include <QMimeData>
@@ -15,6 +16,16 @@ namespace {
 QString planFileDialogFilter()
 {
     return PlanFiles::tr("Plans (*.dasplan)");
+}
+
+/// Returns FOLDER/NAME.dasplan, where NAME is that of the folder. If the folder exists, it belongs
+/// to another cluster, so a number is appended to both names.
+QString unusedPlanPath(const QString &folder)
+{
+    QString unusedFolder = folder;
+    for (int number = 2; QFileInfo::exists(unusedFolder); ++number)
+        unusedFolder = u"%1 %2"_s.arg(folder).arg(number);
+    return u"%1/%2.dasplan"_s.arg(unusedFolder, QFileInfo(unusedFolder).fileName());
 }
 
 } // namespace
@@ -63,8 +74,29 @@ void PlanFiles::saveAs()
     saveThenCall([] {}, true);
 }
 
+void PlanFiles::saveAutomatically()
+{
+    if (!m_session.isModified() || m_session.plan().name.isEmpty())
+        return;
+    const bool hasFile = !m_session.filePath().isEmpty();
+    const QString path = hasFile ? m_session.filePath() : unusedPlanPath(m_session.defaultFolder());
+    const QString folder = QFileInfo(path).path();
+    if (hasFile && (folder != m_session.defaultFolder() || m_session.hasFileChangedOnDisk()))
+        return;
+    if (!hasFile && !m_session.plan().source.isEmpty()) {
+        // A relative path would start at the plan file from now on, instead of the working folder.
+        const QString pack =
+            QFileInfo(m_session.resolvePath(m_session.plan().source)).absoluteFilePath();
+        m_session.update(tr("full path of the product pack"),
+                         [&pack](ClusterPlan &plan) { plan.source = pack; });
+    }
+    if (QDir().mkpath(folder) && m_session.save(path))
+        addToRecentPlans();
+}
+
 void PlanFiles::offerToSave(const std::function<void()> &onDone)
 {
+    saveAutomatically();
     if (!m_session.isModified())
         return onDone();
     m_dialogs->askToSave(m_session.name(), [this, onDone](SaveAnswer answer) {

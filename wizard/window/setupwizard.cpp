@@ -124,7 +124,7 @@ void SetupWizard::showOpenedPlan()
     if (DeploymentState::of(m_session).isRunning())
         goToStep(u"cluster"_s);
     else if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
-        goToStep(u"topology"_s);
+        goToStep(u"review"_s);
 }
 
 void SetupWizard::setDialogs(Dialogs &dialogs)
@@ -263,6 +263,7 @@ void SetupWizard::connectSession()
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
+    connect(&m_session, &PlanSession::planChanged, this, &SetupWizard::refreshTitle);
 }
 
 void SetupWizard::onPageEntered(int id)
@@ -271,6 +272,7 @@ void SetupWizard::onPageEntered(int id)
     if (id < 0)
         return;
     m_session.endUndoMerging();
+    m_planFiles->saveAutomatically();
     if (m_pages->entries()[id].section != StepSection::Plan)
         m_session.revealMissingValueIssues(); // All data entry pages precede this page.
     refresh();
@@ -288,7 +290,7 @@ void SetupWizard::refresh()
 void SetupWizard::refreshSidePanel()
 {
     m_stepModel->setSteps(m_pages->steps());
-    m_sidePanel->setIssueCounts(countIssues(m_session.issues()));
+    m_sidePanel->setIssueCounts(countIssues(m_session.allIssues()));
     // Make the current step the list's current item, so that the arrow keys move from there.
     if (!m_sidePanel->stepList()->hasFocus())
         m_sidePanel->stepList()->setCurrentIndex(m_stepModel->indexOfStep(currentStepId()));
@@ -298,7 +300,7 @@ void SetupWizard::refreshFooter()
 {
     m_footer->setNextOpensReview(m_pages->skipToReviewPageId(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
-        m_footer->showPage(*page, currentId() > 0, nextId() >= 0);
+        m_footer->showPage(*page, m_pages->issuesOfStep(currentId()), currentId() > 0);
 }
 
 void SetupWizard::refreshTitle()
@@ -345,6 +347,7 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
+    m_planFiles->saveAutomatically(); // Next may start a deployment without leaving the page.
     for (int id = currentId() + 1; id < m_pages->skipToReviewPageId(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
@@ -362,7 +365,9 @@ void SetupWizard::focusFirstIssue()
     if (!issues.isEmpty())
         page->focusField(issues.first().where);
     else if (page->reasonNotReady().isEmpty())
-        page->focusConnectionTestButton();
+        issuesPopover().togglePopover(m_sidePanel->issuesButton());
+    else
+        page->focusInitialField();
 }
 
 AllIssues &SetupWizard::issuesPopover()

@@ -56,13 +56,12 @@ void WizardFooter::setNextOpensReview(bool nextOpensReview)
     m_wizard.setButtonText(QWizard::NextButton, nextOpensReview ? tr("Review pla&n") : tr("&Next"));
 }
 
-void WizardFooter::showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage)
+void WizardFooter::showPage(const PlanPage &page, const QList<Issue> &issues, bool hasPreviousPage)
 {
     m_backButton->setEnabled(hasPreviousPage && !page.blocksNavigation());
     for (const QWizard::WizardButton buttonId : {QWizard::NextButton, QWizard::FinishButton})
         m_wizard.button(buttonId)->setEnabled(page.isComplete());
-    const QList<Issue> issues = page.pageIssues();
-    const auto errorCount = static_cast<int>(countIssues(issues).errors);
+    const int errorCount = page.blockingErrorCount();
     if (const QString notReadyReason = page.reasonNotReady(); !notReadyReason.isEmpty()) {
         showIssue(notReadyReason, u"hint"_s);
     } else if (errorCount > 0) {
@@ -71,9 +70,12 @@ void WizardFooter::showPage(const PlanPage &page, bool hasPreviousPage, bool has
                countIssues(missingValueIssues).errors > 0) {
         const Issue &firstIssue = missingValueIssues.first();
         showIssue(firstIssue.fix.apply ? firstIssue.message : firstIssue.fix.label, u"hint"_s);
-    } else if (const StepStatus pageStatus = shownStatus(page.status(), true, issues);
-               pageStatus.state == StepState::Warning && hasNextPage) {
-        showIssue(tr("%1 (you can continue)").arg(pageStatus.summary), u"warning"_s);
+    } else if (const IssueCounts counts = countIssues(issues);
+               counts.errors + counts.warnings > 0) {
+        showIssue(tr("%1 (you can continue)").arg(countsText(counts)),
+                  counts.errors > 0 ? u"error"_s : u"warning"_s);
+    } else if (const StepStatus status = page.status(); status.state == StepState::Warning) {
+        showIssue(tr("%1 (you can continue)").arg(status.summary), u"warning"_s);
     } else {
         showIssue({}, {});
     }

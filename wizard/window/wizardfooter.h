@@ -1,5 +1,7 @@
 #pragma once
 
+#include "plan/issue.h"
+
 #include <QObject>
 
 class QPushButton;
@@ -23,8 +25,8 @@ public:
     /// Returns the footer button that should get the focus. In order of preference, this is Next if
     /// it is usable, the button that shows the page's issue if it is visible, or Back.
     QWidget *buttonToFocus() const;
-    /// Updates the buttons for `page`. The flags tell whether a previous and a next page exist.
-    void showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage);
+    /// Updates the buttons for `page` and its `issues`.
+    void showPage(const PlanPage &page, const QList<Issue> &issues, bool hasPreviousPage);
     /// Sets whether the Next button is labelled "Review plan".
     void setNextOpensReview(bool nextOpensReview);
 

@@ -51,12 +51,11 @@ QList<Step> WizardPages::steps()
         const PageEntry &entry = m_entries[id];
         Step step{.id = entry.id,
                   .title = entry.title(),
-                  .section = entry.section,
                   .status = {.state = StepState::NotVisited},
                   .isCurrent = id == m_wizard.currentId()};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
-            step.status = shownStatus(status, m_session.isVisited(entry.id), page->pageIssues());
+            step.status = shownStatus(status, m_session.isVisited(entry.id), issuesOfStep(id));
             const QList<Issue> missingValueIssues = page->missingValueIssues();
             if (step.status.state == StepState::Complete &&
                 countIssues(missingValueIssues).errors > 0)
@@ -67,6 +66,12 @@ QList<Step> WizardPages::steps()
         steps.append(step);
     }
     return steps;
+}
+
+QList<Issue> WizardPages::issuesOfStep(int id)
+{
+    return m_entries[id].section == StepSection::Review ? m_session.allIssues()
+                                                        : ensurePage(id)->pageIssues();
 }
 
 int WizardPages::pageIdForSetting(const QString &settingPath)

@@ -35,6 +35,8 @@ public:
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
+    /// Returns the issues that a step counts: those of its settings, or all for the review.
+    QList<Issue> issuesOfStep(int id);
     /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
     /// no page edits that setting.
     int pageIdForSetting(const QString &settingPath);

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "page/planpage.h"
+
+class QLabel;
+class QPushButton;
+
+namespace das {
+
+class ChangesView;
+class PlanDrawing;
+class PlannedChanges;
+
+/// Shows what the next deployment will change: a summary above the drawing of the cluster. On
+/// request, the diff of the pending changes takes the place of the drawing.
+class ReviewPage : public PlanPage {
+    Q_OBJECT
+
+public:
+    explicit ReviewPage(PlanSession &session);
+
+    StepStatus status() const override;
+    bool goToNextItem(bool forward) override;
+    QString helpText() const override;
+    void testConnections() override;
+
+protected:
+    void load(const ClusterPlan &plan) override;
+    void showEvent(QShowEvent *event) override;
+
+private:
+    QWidget *createDriversRow();
+    void followChanges();
+    void setDiffShown(bool isShown);
+
+    PlannedChanges &m_changes;
+    PlanDrawing *m_drawing;
+    ChangesView *m_changesView;
+    QPushButton *m_diffButton;
+    QLabel *m_driversLabel = nullptr;
+};
+
+} // namespace das
