@@ -10,7 +10,6 @@
 #include <QDir>
 #include <QLabel>
 #include <QScopeGuard>
-#include <QSettings>
 
 using namespace Qt::StringLiterals;
 
@@ -25,7 +24,6 @@ class NewUser : public test::SimulatedUser {
 public:
     NewUser() : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, defaultProductId()))
     {
-        QSettings().clear();
         tests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
         driver().wizard().resize(1024, 700);
     }
@@ -80,8 +78,7 @@ private slots:
         driver.saveScreenshot(u"sandbox-tested"_s);
 
         user.countedClick(u"nextButton"_s);
-        user.countedClick(u"nextButton"_s);
-        user.countedClick(u"homesTargetRadio"_s);
+        QCOMPARE(driver.step(), u"write"_s);
         user.countedClick(u"nextButton"_s);
         for (const NodePlan &node : user.plan().nodes) {
             QVERIFY(node.home.startsWith(QDir::homePath()));

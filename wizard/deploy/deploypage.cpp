@@ -11,6 +11,7 @@
 #include "diagram/diagramview.h"
 #include "look/grid.h"
 #include "review/plannedchanges.h"
+#include "session/sandboxrun.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 
@@ -172,15 +173,16 @@ void DeployPage::load(const ClusterPlan & /*plan*/)
     refresh();
 }
 
-/// Returns the way to preselect. A plan with local folders, or one that was imported from folders,
-/// is deployed into them. Other plans use the way that the user chose last.
+/// Returns the way to preselect. The sandbox, a plan with local folders, and one that was imported
+/// from folders are deployed into their folders. Other plans use the way that the user chose last.
 DeployTarget *DeployPage::presetTarget() const
 {
     const auto hasFolder = [](const NodePlan &node) {
         return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
     };
     const bool hasFolders = std::ranges::any_of(plan().nodes, hasFolder);
-    if ((hasFolders && plan().source.isEmpty()) ||
+    const bool isSandbox = SandboxRun::of(session()).state() == SandboxRun::State::Open;
+    if (isSandbox || (hasFolders && plan().source.isEmpty()) ||
         !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
         return m_homes;
     if (DeployTarget *last = m_ways->last(); last != nullptr)
