@@ -1,5 +1,6 @@
 #!/bin/sh
 # Regenerates the screenshots of the user's guide, or writes them to DIR. It needs the release build, but no display.
+# The picture of the Cluster page comes from a test, which needs root for a network of its own.
 # Usage: sh packaging/pictures.sh [DIR]
 set -eu
 cd "$(dirname "$0")/.."
@@ -15,3 +16,8 @@ XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLAT
 mkdir -p "$folder"
 cp "$work/pictures/"*-review.png "$folder/topology.png"
 cp "$work/pictures/"*-nodes.png "$folder/nodes.png"
+
+cmake --build --preset release --target tst_clusterpage
+(cd "$work" && LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 \
+    "$OLDPWD/build/release/tests/tst_clusterpage" running_cluster_is_green_only_while_it_is_watched)
+cp "$work/screenshots/cluster-page.png" "$folder/cluster.png"

@@ -1,6 +1,7 @@
 #include "cluster/nodecontrol.h"
 #include "deploy/deploymentrecords.h"
 #include "diagram/diagramview.h"
+#include "look/desktoplook.h"
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -115,6 +116,7 @@ private slots:
     {
         if (!m_network.enter())
             DAS_SKIP_UNPRIVILEGED("this user may not create a network namespace");
+        applyDesktopLook();
         m_plan = test::samplePlanWithHomes(m_folder.path());
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
@@ -199,6 +201,8 @@ private slots:
         Page page(m_plan);
         QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
         page.saveScreenshot(u"cluster"_s);
+        // packaging/pictures.sh copies this picture into the guide.
+        QVERIFY(page.driver.wizard().currentPage()->grab().save(u"screenshots/cluster-page.png"_s));
         QCOMPARE(page.label(u"analyzer2"_s), u"analyzer2, Running, Spark standby"_s);
         QCOMPARE(page.label(u"receiver1"_s), u"receiver1, Running, Active"_s);
         QCOMPARE(page.label(u"receiver2"_s), u"receiver2, Running, Standby"_s);
