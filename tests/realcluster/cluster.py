@@ -1,6 +1,7 @@
 """What all scenarios share: a network with a database server, a plan, and the calls of das-setup."""
 import json
 import os
+import re
 import subprocess
 from dataclasses import dataclass
 
@@ -18,6 +19,31 @@ class Outcome:
 
     def __str__(self):
         return f'exit code {self.exit_code}\n{self.output}'
+
+
+class Status(Outcome):
+    """The outcome of `das-setup status --json`. The JSON follows the messages of the standard error output."""
+
+    @property
+    def nodes(self):
+        return json.loads(self.output[re.search(r'(?m)^\[', self.output).start():])
+
+    @property
+    def issues(self):
+        """Returns pairs of a node ID and an issue."""
+        return [(node['node'], issue) for node in self.nodes for issue in node['issues']]
+
+    @property
+    def event_steps(self):
+        return [step for node in self.nodes for step in node['event']]
+
+    @property
+    def failed_steps(self):
+        """Returns the names of the steps of the test event that have not passed."""
+        return {step['step'] for step in self.event_steps if step['outcome'] != 'passed'}
+
+    def nodes_in_state(self, state):
+        return [node['node'] for node in self.nodes if node['state'] == state]
 
 
 class Cluster:
@@ -73,6 +99,10 @@ class Cluster:
     def deploy(self, *options, exit_code=0, command='deploy'):
         return self.das_setup(command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', '--settings', self.settings,
                               *options, exit_code=exit_code)
+
+    def status(self, *options):
+        outcome = self.try_das_setup('status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner, '--settings', self.settings, *options)
+        return Status(outcome.exit_code, outcome.output)
 
     def verify(self, nodes):
         """Runs `das-setup verify` on the logs of the nodes with these IDs."""

@@ -33,6 +33,10 @@ esac
 for feature in $disabled; do JAVA_OPTS="$JAVA_OPTS -Ddisable$feature=true"; done
 '''
 
+# HBase's client logs an error whenever the stand-in record store reads a missing table. If that happens twice on a node,
+# `das-setup status` rightly reports a recurring error.
+LOG_LEVELS = {'org.apache.spark': 'WARN', 'org.spark-project': 'WARN', 'akka': 'WARN', 'org.apache.hadoop.hbase.client.AsyncProcess': 'OFF'}
+
 # Regular expressions and their replacements, by file. They make the files of kernel 4.5 behave like those of DAS 3.1.0.
 KERNEL_EDITS = {
     'bin/wso2server.sh': {r'\n(?=START_EXIT_STATUS=)': LAUNCHER_ADDITION},
@@ -48,8 +52,9 @@ KERNEL_EDITS = {
         # The tests read one log file, so it must not roll over, not even at midnight.
         r'appender.CARBON_LOGFILE.policies.time.*\n': '',
         r'(?<=CARBON_LOGFILE.policies.size.size=)10MB': '100GB',
-        r'(?m)^loggers = ': ''.join(f'logger.spark{index}.name = {name}\nlogger.spark{index}.level = WARN\n' for index, name in enumerate(
-            ('org.apache.spark', 'org.spark-project', 'akka'))) + 'loggers = spark0, spark1, spark2, '},
+        r'(?m)^loggers = ': ''.join(f'logger.quiet{index}.name = {name}\nlogger.quiet{index}.level = {level}\n'
+                                    for index, (name, level) in enumerate(LOG_LEVELS.items()))
+                            + 'loggers = ' + ''.join(f'quiet{index}, ' for index in range(len(LOG_LEVELS)))},
 }
 
 # The imports of these OSGi bundles are made dynamic. The first three are from other releases than DAS 3.1.0 and import
@@ -211,7 +216,7 @@ class PackBuilder:
     def _compile(self, name):
         """Compiles a folder of java/ and returns the class files."""
         with tempfile.TemporaryDirectory() as libraries, tempfile.TemporaryDirectory() as classes:
-            write_files(Path(libraries), self._kernel_files(PLUGINS + '(org.wso2|org.eclipse.osgi|axis2|com.google.gson)'))
+            write_files(Path(libraries), self._kernel_files(PLUGINS + '(org.wso2|org.eclipse.osgi|axis2|com.google.gson|tomcat)'))
             class_path = [*self.store.files('server-bundles', 'event-bundles', 'hbase', 'spark'), f'{libraries}/*']
             subprocess.run([self.store.java / 'bin/javac', '-J-XX:TieredStopAtLevel=1', '-nowarn', '-proc:none', '-d', classes,
                             '-cp', ':'.join(map(str, class_path)), *(HERE / 'java' / name).rglob('*.java')], check=True)

@@ -1,22 +1,27 @@
 """The seven nodes of the fully distributed sample, with events, HBase, Spark and Subversion."""
+import base64
 import contextlib
+import http.client
 import json
 import os
 import re
 import shutil
 import signal
+import ssl
 import subprocess
 import uuid
 from pathlib import Path
 
-from checks import Failure, expect, expect_eventually, wait_for
-from cluster import SVN_PASSWORD, Cluster, have_all_joined
+from checks import TIME_LIMIT, Failure, expect, expect_eventually, wait_for
+from cluster import SVN_PASSWORD, Cluster
 from hosts import DEFAULT_HOME, JAVA_OPTIONS, SERVER_USER, Host, read_log
 from pack import PackBuilder
 from services import HBase, start_subversion
 
 RECEIVERS = ('receiver1', 'receiver2')
 ANALYZERS = ('analyzer1', 'analyzer2')
+INDEXERS = ('indexer1', 'indexer2')
+ARTIFACT_FOLDER = 'repository/deployment/server'
 EXECUTOR_CLASS = 'org.apache.spark.executor.CoarseGrainedExecutorBackend'
 # Only the leading analyzer runs the Spark application.
 LEADER_MESSAGE = 'Started Spark CLIENT'
@@ -32,7 +37,8 @@ SELECT_TOTALS = "SELECT batch, count(*) FROM orders WHERE batch NOT LIKE 'probe%
 class SevenNodes(Cluster):
     """Each node has a different installation folder, as in WSO2's guide."""
 
-    STEPS = ('deploy_to_empty_hosts', 'synchronize_artifacts', 'store_and_find_events', 'summarize_with_spark', 'kill_leading_analyzer')
+    STEPS = ('deploy_to_empty_hosts', 'synchronize_artifacts', 'store_and_find_events', 'send_test_event', 'summarize_with_spark',
+             'kill_leading_analyzer', 'kill_indexers')
     NEEDS_EVENTS = True
 
     def __init__(self, program, store, pack, folder):
@@ -61,21 +67,19 @@ class SevenNodes(Cluster):
     def deploy_to_empty_hosts(self):
         self.deploy()
         expect('all seven servers run', list(self.servers()) == list(self.hosts), self.servers())
-        expect_eventually('das-setup verify reports no error, and each node sees the six others', lambda: self.verify(self.hosts),
-                          lambda outcome: outcome.exit_code == 0 and have_all_joined(outcome.output, self.hosts))
+        expect_eventually('das-setup status reports that all nodes run without an error', self.status, lambda status: status.exit_code == 0)
 
     def synchronize_artifacts(self):
         """Deploys the stream, its event receiver and its table on the committing node."""
         artifacts = Path(__file__).parent / 'orders'
-        server_folder = 'repository/deployment/server'
         committer = self.hosts[self.plan['deploymentSync']['autoCommitNode']]
         # The server must never see a file that is half written or belongs to root.
         shutil.copytree(artifacts, committer.root / 'opt/orders')
-        committer.run(f'cd /opt/orders && chown -R {SERVER_USER}: . && cp -al * {committer.installation_folder}/{server_folder}')
+        committer.run(f'cd /opt/orders && chown -R {SERVER_USER}: . && cp -al * {committer.installation_folder}/{ARTIFACT_FOLDER}')
         paths = [path.relative_to(artifacts) for path in artifacts.glob('*/*')]
         expect_eventually('Subversion brings the artifacts to all other nodes',
                           lambda: [f'{node} lacks {path}' for node, host in self.hosts.items() for path in paths
-                                   if not (host.home / server_folder / path).exists()], lambda missing: not missing)
+                                   if not (host.home / ARTIFACT_FOLDER / path).exists()], lambda missing: not missing)
         for node in RECEIVERS:
             expect_eventually(f'{node} deploys the table', lambda: self.hosts[node].has_logged('Deployed successfully analytics event store'))
 
@@ -91,37 +95,74 @@ class SevenNodes(Cluster):
                 wait_for(f'{size} events sent to {url} are stored', lambda: len(self.stored_numbers(batch)), lambda count: count >= size, interval=2)
         for (protocol, url), (batch, size) in zip(urls, BATCH_SIZES.items()):
             expect_eventually(f'the index finds the {size} events sent to {protocol} {url}',
-                              lambda: self.request('dashboard', 'search', 'ORDERS', f'batch:{batch}'), lambda count: count == size)
+                              lambda: self.call_rest_api('search_count', {'tableName': 'ORDERS', 'query': f'batch:{batch}'}), lambda count: count == size)
             numbers = self.stored_numbers(batch)
             expect('HBase contains each of them once', numbers == list(range(1, size + 1)), numbers)
+
+    def send_test_event(self):
+        status = self.status('--event', '--yes')
+        arrivals = {(step['step'], step['receiver']) for step in status.event_steps if step['outcome'] == 'passed'}
+        expect('the test event of each receiver is stored and found',
+               status.exit_code == 0 and arrivals >= {(step, node) for step in ('store', 'index') for node in RECEIVERS}, status)
+        expect_eventually('the files of the test stream disappear from all nodes',
+                          lambda: [file for host in self.hosts.values() for file in (host.home / ARTIFACT_FOLDER).glob('*/DAS_SETUP_TEST*')],
+                          lambda files: not files)
+        errors = [line for host in self.hosts.values() for line in read_log(host.log).splitlines() if ' ERROR ' in line and 'DAS_SETUP_TEST' in line]
+        expect('no server logs an error about the test stream', not errors, errors)
+        secrets = self.folder / 'secrets.json'
+        secrets.touch(0o600)
+        secrets.write_text(json.dumps({'admin.password': 'not the password'}))
+        status = self.status('--event', '--yes', '--secrets', secrets)
+        expect('with a wrong password, the test event stops at the sign-in', status.exit_code == 1 and status.failed_steps == {'sign-in'}, status)
 
     def summarize_with_spark(self):
         leader, standby = self.analyzers_by_role()
 
         def count_events_and_find_idle_analyzers():
-            self.request(leader, 'sql', *QUERY_SETUP, SELECT_TOTALS)
+            self.query(leader, *QUERY_SETUP, SELECT_TOTALS)
             return [node for node in ANALYZERS if not any('from the HBase table ORDERS' in read_log(log) for log in self.executor_logs(node)[-1:])]
 
         # An executor that is still starting gets no task, so the query may have to run more than once.
         expect_eventually('the executors of both analyzers read events from HBase', count_events_and_find_idle_analyzers, lambda idle: not idle)
         executors = self.executors()
-        self.request(standby, 'sql', *QUERY_SETUP, DECLARE_TOTALS, f'INSERT OVERWRITE TABLE totals {SELECT_TOTALS}')
-        totals = {record['batch']: record['total'] for record in self.request('dashboard', 'records', 'TOTALS')}
+        self.query(standby, *QUERY_SETUP, DECLARE_TOTALS, f'INSERT OVERWRITE TABLE totals {SELECT_TOTALS}')
+        totals = {record['batch']: record['total'] for record in self.records('TOTALS')}
         expect('the summary table has the size of each batch', totals == BATCH_SIZES, totals)
         expect('both executors are still running', all(executors.values()) and self.executors() == executors, (executors, self.executors()))
 
     def kill_leading_analyzer(self):
-        """This step is the last one, and neither searches nor verifies: when a member leaves, the product can drop other
-        members from its groups by mistake.
+        """When a member leaves, the product can drop other members from its groups by mistake. From this step on, the test
+        therefore expects neither a successful search nor a status without errors.
         """
         leader, standby = self.analyzers_by_role()
         for process in self.hosts[leader].server_process(), *self.executors()[leader]:
             os.kill(process, signal.SIGKILL)
+        self.wait_until_member_has_left(leader)
+        status = self.status()
+        expect(f'the next status reports {leader} as stopped', status.exit_code == 1 and status.nodes_in_state('stopped') == [leader], status)
+        names = (leader, self.hosts[leader].address)
+        reporters = [node for node, issue in status.issues
+                     if issue['severity'] == 'error' and (node == leader or any(name in issue['message'] for name in names))]
+        expect('it reports this once, and not for each peer', reporters == [leader], status)
         expect_eventually(f'{standby} takes over from {leader}', lambda: self.hosts[standby].has_logged(LEADER_MESSAGE))
-        totals = dict(self.request(standby, 'sql', *QUERY_SETUP, SELECT_TOTALS))
+        totals = dict(self.query(standby, *QUERY_SETUP, SELECT_TOTALS))
         expect(f'{standby} counts the size of each batch', totals == BATCH_SIZES, totals)
 
+    def kill_indexers(self):
+        for node in INDEXERS:
+            os.kill(self.hosts[node].server_process(), signal.SIGKILL)
+            self.wait_until_member_has_left(node)
+        status = self.status('--event', '--yes')
+        expect('without indexers, the test event stops at the index', status.exit_code == 1 and status.failed_steps == {'index'}, status)
+        expect('the status reports the shards without an owner', any(issue['rule'] == 'index.shards' for _, issue in status.issues), status)
+
     # Helpers
+
+    def wait_until_member_has_left(self, node):
+        """Waits until all running servers have logged that the node has left. A request to a dead member would fail at random."""
+        pattern = rf'Member left .*/{re.escape(self.hosts[node].address)}:'
+        wait_for(f'all servers notice that {node} has left',
+                 lambda: [other for other in self.servers() if not re.search(pattern, read_log(self.hosts[other].log))], lambda others: not others)
 
     @contextlib.contextmanager
     def publisher(self, protocol, url):
@@ -143,24 +184,38 @@ class SevenNodes(Cluster):
             expect_eventually(f'{receiver} stores events', send_and_read_back)
 
     def stored_numbers(self, batch):
-        return sorted(record['number'] for record in self.request('dashboard', 'records', 'ORDERS') if record['batch'] == batch)
+        return sorted(record['number'] for record in self.records('ORDERS') if record['batch'] == batch)
 
-    def request(self, node, *words):
-        """Sends a request to the node's server and returns the result. java/events/RequestServer.java describes the requests."""
+    def records(self, table):
+        return [record['values'] for record in self.call_rest_api(f'tables/{table}')]
+
+    def call_rest_api(self, path, body=None):
+        """Sends a request to java/events/RestApi.java on the dashboard node, and returns the result."""
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        with contextlib.closing(http.client.HTTPSConnection(self.hosts['dashboard'].address, 9443, timeout=TIME_LIMIT, context=context)) as server:
+            server.request('POST' if body else 'GET', f'/analytics/{path}', body and json.dumps(body),
+                           {'Authorization': f'Basic {base64.b64encode(b"admin:admin").decode()}'})
+            response = server.getresponse()
+            if response.status != 200:
+                raise Failure(f'The REST API failed to execute {path} {body or ""}:\n{response.read().decode()}')
+            return json.load(response)
+
+    def query(self, node, *queries):
+        """Runs Spark queries with java/events/SparkConsole.java on the node, and returns the rows of the last one."""
         path = self.hosts[node].root / 'tmp/requests' / uuid.uuid4().hex
-        path.write_text(json.dumps(words))
+        path.write_text(json.dumps(queries))
         path.chmod(0o644)
         path.rename(path.with_suffix('.request'))
 
         def has_responded():
-            if words[0] == 'sql':
-                self.fail_if_executors_keep_dying()  # Spark would wait for them forever.
+            self.fail_if_executors_keep_dying()  # Spark would wait for them forever.
             return path.with_suffix('.response').exists()
 
-        wait_for(f'{node} responds to {words}', has_responded)
+        wait_for(f'{node} responds to {queries}', has_responded)
         response = json.loads(path.with_suffix('.response').read_text())
         if 'error' in response:
-            raise Failure(f'{node} failed to execute {words}:\n{response["error"]}')
+            raise Failure(f'{node} failed to execute {queries}:\n{response["error"]}')
         return response.get('result')
 
     def analyzers_by_role(self):

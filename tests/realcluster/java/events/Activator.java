@@ -1,5 +1,6 @@
 package standin;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
@@ -10,6 +11,7 @@ import org.wso2.carbon.databridge.core.DataBridgeSubscriberService;
 import org.wso2.carbon.databridge.core.definitionstore.AbstractStreamDefinitionStore;
 import org.wso2.carbon.event.input.adapter.core.InputEventAdapterFactory;
 import org.wso2.carbon.event.stream.core.EventStreamService;
+import org.wso2.carbon.tomcat.api.CarbonTomcatService;
 
 /** Registers each stand-in as soon as the real service that it depends on is available. */
 public class Activator implements BundleActivator {
@@ -22,6 +24,9 @@ public class Activator implements BundleActivator {
             context.registerService(InputEventAdapterFactory.class, factory, null);
         });
 
+        whenAvailable(context, CarbonTomcatService.class,
+            tomcat -> tomcat.getTomcat().getServer().findServices()[0].getContainer().getPipeline().addValve(new RestApi(context)));
+
         // Spark starts on the thread that registers the data service, and loads its classes with that thread's class loader.
         // In kernel 4.5 this class loader cannot see them.
         context.registerService(EventListenerHook.class, (event, listeners) -> {
@@ -30,12 +35,16 @@ public class Activator implements BundleActivator {
             }
         }, null);
 
-        Thread requests = new Thread(new RequestServer(context), "test requests");
+        Thread requests = new Thread(new SparkConsole(context), "Spark console");
         requests.setDaemon(true);
         requests.start();
     }
 
     public void stop(BundleContext context) {
+    }
+
+    static <T> T service(BundleContext context, Class<T> type) {
+        return context.getService(Objects.requireNonNull(context.getServiceReference(type), "The server has no " + type.getSimpleName()));
     }
 
     private static <T> void whenAvailable(BundleContext context, Class<T> type, Consumer<T> action) {

@@ -11,26 +11,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
-import java.util.Objects;
 import org.osgi.framework.BundleContext;
-import org.wso2.carbon.analytics.dataservice.core.AnalyticsDataService;
-import org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceUtils;
-import org.wso2.carbon.analytics.datasource.commons.Record;
 import org.wso2.carbon.analytics.spark.core.AnalyticsProcessorService;
 
 /**
- * A stand-in for the REST API and the Spark console. It calls the same services as they do, but opens no port.
+ * A stand-in for the Spark console. It calls the same service as the console, but opens no port.
  *
- * A file /tmp/requests/NAME.request contains a JSON array: ["records", TABLE], ["search", TABLE, QUERY] or ["sql", QUERY...].
+ * A file /tmp/requests/NAME.request contains a JSON array of queries. The result is the rows of the last one.
  * The response appears as NAME.response, and contains a JSON object with either "result" or "error".
  */
-class RequestServer implements Runnable {
+class SparkConsole implements Runnable {
     private static final File FOLDER = new File("/tmp/requests");
     private static final int TENANT = Tenant.SUPER_TENANT;
 
     private final BundleContext context;
 
-    RequestServer(BundleContext context) {
+    SparkConsole(BundleContext context) {
         this.context = context;
     }
 
@@ -69,26 +65,11 @@ class RequestServer implements Runnable {
         }
     }
 
-    private Object execute(String[] request) throws Exception {
-        switch (request[0]) {
-        case "records":
-            AnalyticsDataService data = service(AnalyticsDataService.class);
-            return AnalyticsDataServiceUtils.listRecords(data, data.get(TENANT, request[1], 1, null, Long.MIN_VALUE, Long.MAX_VALUE, 0, -1))
-                .stream().map(Record::getValues).toArray();
-        case "search":
-            return service(AnalyticsDataService.class).searchCount(TENANT, request[1], request[2]);
-        case "sql":
-            Object lastRows = null;
-            for (int index = 1; index < request.length; index++) {
-                lastRows = service(AnalyticsProcessorService.class).executeQuery(TENANT, request[index]).getRows();
-            }
-            return lastRows;
-        default:
-            throw new IllegalArgumentException("Unknown request: " + request[0]);
+    private Object execute(String[] queries) throws Exception {
+        Object lastRows = null;
+        for (String query : queries) {
+            lastRows = Activator.service(context, AnalyticsProcessorService.class).executeQuery(TENANT, query).getRows();
         }
-    }
-
-    private <T> T service(Class<T> type) {
-        return context.getService(Objects.requireNonNull(context.getServiceReference(type), "The server has no " + type.getSimpleName()));
+        return lastRows;
     }
 }
