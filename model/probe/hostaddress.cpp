@@ -58,14 +58,6 @@ Result<QStringList> resolveName(const QString &name, const ProbeRun &run)
     return fail(Text::tr("this computer cannot resolve %1").arg(name));
 }
 
-Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run)
-{
-    const Result<QHostInfo> hostInfo = lookUpHost(address, run);
-    if (!hostInfo)
-        return tl::unexpected(hostInfo.error());
-    return hostInfo->hostName() == address ? QString() : hostInfo->hostName();
-}
-
 Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &run)
 {
     const QString plannedAddressOrName = run.task().hosts.value(host, host);

@@ -13,10 +13,6 @@ namespace das {
 /// the time budget expires.
 Result<QStringList> resolveName(const QString &name, const ProbeRun &run);
 
-/// Returns the reverse DNS name of `address`, or an empty string if it has none. Fails if the time
-/// budget expires.
-Result<QString> lookUpReverseDnsName(const QString &address, const ProbeRun &run);
-
 /// Returns the IPv4 address that the nodes will use for `host`. An address given in the plan takes
 /// precedence over a DNS lookup. Fails on a timeout or if the host has no IPv4 address.
 Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &run);

@@ -21,8 +21,7 @@ Probe hdfsProbe();
 /// Returns the connection test that checks read and commit access to the plan's Subversion
 /// repository.
 Probe svnProbe();
-/// Returns the test that resolves the plan's host names, and checks that the ports of nodes on this
-/// computer are free.
+/// Returns the test that checks whether the ports of nodes on this computer are free.
 Probe hostsProbe();
 
 /// Returns all connection tests, in the order in which their reports are shown.

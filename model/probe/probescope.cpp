@@ -72,22 +72,11 @@ ProbeScope svnTestScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the plan settings that affect the "hosts" connection test: all host names and ports, and
+/// Returns the plan settings that affect the "hosts" connection test: the nodes' ports, and
 /// the installation folders, in which the test looks for running nodes.
 ProbeScope hostsTestScope(const ProbeInput &input)
 {
     ProbeScope scope;
-    scope.plan.connections = withConnectionsForUrls(input.plan).connections;
-    for (DatabaseConnection &connection : scope.plan.connections) {
-        connection.user.clear();
-        connection.urlOptions.clear();
-        connection.driverClass.clear();
-        connection.driverJar.clear();
-    }
-    scope.plan.eventStore = input.plan.eventStore;
-    scope.plan.hosts = input.plan.hosts;
-    scope.plan.deploymentSync.kind = input.plan.deploymentSync.kind;
-    scope.plan.deploymentSync.url = input.plan.deploymentSync.url;
     scope.plan.spark = input.plan.spark;
     for (NodePlan node : input.plan.nodes) {
         node.database.clear();

@@ -81,7 +81,7 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 }
 
 /// Updates the status icon of a diagram element if the test result is worse than the one shown. A
-/// passed "hosts" test leaves the icon unchanged, because a DNS lookup does not contact the server.
+/// passed "hosts" test leaves the icon unchanged, because free ports say nothing about the server.
 void applyReportToElement(ElementState &element, const ProbeReport &worstTargetReport)
 {
     const Mark mark = toDiagramMark(worstTargetReport.status);
@@ -167,7 +167,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
             continue;
         ElementState &element = state.elements[id];
         applyReportToElement(element, worstTargetReport);
-        // The "hosts" test checks only DNS and local ports, so it gives no information about a
+        // The "hosts" test checks only local ports, so it gives no information about a
         // service's reachability or version.
         if (target.probe == "hosts"_L1)
             continue;

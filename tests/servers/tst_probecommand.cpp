@@ -139,7 +139,6 @@ private slots:
         QTest::newRow("svn path") << u"svn-path"_s << u"svn/repository"_s;
         QTest::newRow("svn user") << u"svn-user"_s << u"svn/sign-in"_s;
         QTest::newRow("svn reader") << u"svn-reader"_s << u"svn/commit"_s;
-        QTest::newRow("name with another address") << u"host-address"_s << u"hosts/loopback"_s;
         QTest::newRow("name that nobody knows") << u"svn-name"_s << u"svn/server"_s;
         QTest::newRow("zookeeper port") << u"zookeeper-port"_s << u"zookeeper/server"_s;
         QTest::newRow("port taken") << u"port-taken"_s << u"hosts/ports"_s;
@@ -167,8 +166,6 @@ private slots:
             m_plan.deploymentSync.user = u"nobody-here"_s;
         else if (broken == u"svn-reader"_s)
             m_plan.deploymentSync.user = u"reader"_s;
-        else if (broken == u"host-address"_s)
-            m_plan.hosts.append({u"localhost"_s, u"192.0.2.1"_s}); // it is not there
         else if (broken == u"svn-name"_s)
             m_plan.hosts.removeLast();
         else if (broken == u"zookeeper-port"_s)
