@@ -24,7 +24,7 @@ constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
 Result<> inspectNodes(DeploymentRun &run)
 {
-    run.showActivity(run.nodeIds(), Text::tr("is being checked"));
+    run.showActivity(run.nodeIds(), Text::tr("Checking..."));
     run.inspect(run.nodeIds());
     if (!run.canContinue())
         return {};

@@ -21,7 +21,7 @@ struct ActionDetails {
 struct DescribeAction {
     ActionDetails operator()(const LockNode & /*action*/) const
     {
-        return {{u"lock"_s}, Text::tr("is being checked")};
+        return {{u"lock"_s}, Text::tr("Checking...")};
     }
     ActionDetails operator()(const InstallFiles &action) const
     {

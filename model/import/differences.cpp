@@ -129,7 +129,7 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
              Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
                  .arg(nodeValue.home->id, settingName, value.text, majorityValue.text,
                       onMajorityNodesText),
-             Text::tr("All nodes must have the same."),
+             Text::tr("All nodes must use the same value."),
              Text::tr("Set \"%1\" there, or this value on all others").arg(majorityValue.text)});
         if (!planKey.isEmpty())
             issues.last().where = planKey;

@@ -126,7 +126,7 @@ void importDatasourceSettings(ImportState &state)
     importMajorityValue(state, u"cluster/secureVault"_s, vaultSettingOfEachNode,
                         u"import.vault.use"_s, Text::tr("the use of Secure Vault"));
     for (const auto &[name, nodeValues] : poolSizesByDatasource.asKeyValueRange())
-        state.addImportSummaryRows(Text::tr("the largest pool of %1").arg(name), nodeValues, false,
+        state.addImportSummaryRows(Text::tr("maxActive (%1)").arg(name), nodeValues, false,
                                    u"50"_s);
 }
 

@@ -33,7 +33,7 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForAffectedNodes(
         input, issues, [](const PackSurvey &home) { return home.hasDefaultAdminPassword; },
-        Text::tr("The administrator still has the default password, admin: %1"),
+        Text::tr("The default administrator password, admin, is still used on %1"),
         Text::tr("Anyone could sign in to the management console."),
         Text::tr("Before the first start, change it in AdminUser of user-mgt.xml on all nodes; "
                  "later, also in the console"));
@@ -62,7 +62,7 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
             const bool hasStockCertificate = home.certificate && home.certificate->isWso2Default;
             return home.hasDefaultKeystorePassword && !hasStockCertificate;
         },
-        Text::tr("The keystore still has the default password, wso2carbon: %1"),
+        Text::tr("The default keystore password, wso2carbon, is still used on %1"),
         Text::tr("Only the file permissions protect the key."), keyReplacementInstruction());
 }
 

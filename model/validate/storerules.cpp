@@ -193,11 +193,11 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
             return;
         listedOrReportedHosts.insert(name); // Report each host name only once.
         issues.add(
-            planKey, Text::tr("%1 is not in the hosts table").arg(name),
+            planKey, Text::tr("Enter the IP address of %1").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
             manualFix(instruction));
     };
-    const QString addHostInstruction = Text::tr("Add it to the hosts table, or to DNS");
+    const QString addHostInstruction = Text::tr("Add it under Host names, or to DNS");
     reportMissingHostsEntry(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()),
                             addHostInstruction);
     for (const QString &name : store.zookeeperQuorum)

@@ -351,9 +351,9 @@ private slots:
         }
         const QStringList expected{
             u"the keystore | orders.jks | receiver1, analyzer2 | carbon.xml"_s,
-            u"the largest pool of WSO2_CARBON_DB | 200 | all 7 | master-datasources.xml"_s,
-            u"the largest pool of WSO2_DAS_REG | 200 | all 7 | master-datasources.xml"_s,
-            u"the largest pool of WSO2_DAS_UM | 200 | all 7 | master-datasources.xml"_s};
+            u"maxActive (WSO2_CARBON_DB) | 200 | all 7 | master-datasources.xml"_s,
+            u"maxActive (WSO2_DAS_REG) | 200 | all 7 | master-datasources.xml"_s,
+            u"maxActive (WSO2_DAS_UM) | 200 | all 7 | master-datasources.xml"_s};
         QCOMPARE(left.join(u'\n'), expected.join(u'\n'));
         const ImportSummaryRow domain{u"the cluster domain"_s, homes.plan.cluster.domain,
                                       u"all 7"_s, u"axis2.xml"_s, true};

@@ -170,7 +170,7 @@ private slots:
             << u"plain"_s << failed << u"settings"_s << u"read-only"_s;
         QTest::newRow("too few connections")
             << QStringList{u"SET GLOBAL max_connections = 151"_s} << u"das"_s << warned
-            << u"connections"_s << u"allows 151 connections. This cluster may open 1,750"_s;
+            << u"connections"_s << u"up to 1,750 connections; the server allows 151"_s;
         QTest::newRow("an account with few connections")
             << account(u"few"_s, u"ALL PRIVILEGES ON *.*"_s, u"WITH MAX_USER_CONNECTIONS 7"_s)
             << u"few"_s << warned << u"connections"_s << u"few@127.0.0.1 can use 7 connections"_s;

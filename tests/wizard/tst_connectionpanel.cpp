@@ -151,7 +151,7 @@ private slots:
         gate->release(2);
         QTRY_COMPARE(window.button(), u"Test again"_s);
         static const QRegularExpression tested(
-            u"^Tested at \\d\\d:\\d\\d in [\\d.]+ m?s\\. The test changes nothing\\.$"_s);
+            u"^Tested at \\d\\d:\\d\\d\\. The test changes nothing\\.$"_s);
         QVERIFY2(tested.match(window.status()).hasMatch(), qPrintable(window.status()));
         QVERIFY(window.texts().contains(u"The server allows 151, this cluster may open 2,100"_s));
         QVERIFY(window.driver.isNextEnabled());
@@ -431,7 +431,7 @@ private slots:
               u"HBase 1.1.2; The active master is master:60000"_s,
               u"master:9000 is in safe mode"_s})
             QVERIFY2(texts.contains(text), qPrintable(text + u" in "_s + texts.join(u'|')));
-        QCOMPARE(window.driver.reason(), u"1 connection failed, 1 warning (you can continue)"_s);
+        QCOMPARE(window.driver.reason(), u"1 error, 1 warning (you can continue)"_s);
         window.driver.saveScreenshot(u"event-store-tested"_s);
     }
 

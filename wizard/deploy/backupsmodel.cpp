@@ -24,7 +24,7 @@ QString editedText(const BackupHome &home)
     if (home.files.isEmpty())
         return BackupsModel::tr("checked before restoring");
     const QString names = namesOf(editedFiles(home));
-    return names.isEmpty() ? BackupsModel::tr("no files")
+    return names.isEmpty() ? BackupsModel::tr("No")
                            : BackupsModel::tr("%1, %2").arg(names, home.editedAt);
 }
 
@@ -64,7 +64,7 @@ BackupsModel::BackupsModel(QObject *parent)
                   .text = whatOf,
                   .toolTip = [](const BackupHome &home) { return pathsOf(home.files); }},
                  {.title = tr("Files"), .text = countOf},
-                 {.title = tr("Edited later"),
+                 {.title = tr("Modified since"),
                   .text = editedText,
                   .icon = editedIcon,
                   .toolTip = [](const BackupHome &home) { return pathsOf(editedFiles(home)); }}},

@@ -63,7 +63,7 @@ QString textOf(const NodeProgress &node)
 } // namespace
 
 RolloutModel::RolloutModel(QObject *parent)
-    : RowsModel({{.title = tr("Start"),
+    : RowsModel({{.title = tr("Order"),
                   .text = groupOf,
                   .help = tr("Nodes with the same number start together, when those before have "
                              "joined. Nodes without a number keep running.")},

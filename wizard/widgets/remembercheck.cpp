@@ -35,7 +35,7 @@ QString RememberCheck::explanation() const
         return tr("The keyring is locked or unavailable. The password was not saved.");
     return m_rememberedPasswords.isRemembered(m_passwordName)
                ? tr("The password is saved in the keyring, not in the plan.")
-               : tr("The password is not saved.");
+               : tr("Passwords are not stored in the plan.");
 }
 
 void RememberCheck::load()

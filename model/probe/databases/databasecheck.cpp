@@ -182,8 +182,8 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
             roundUpToNextHundred(connectionsNeededOnServer + limits.otherClientConnectionCount);
         facts.insert(u"advised"_s, recommendedMaxConnections);
         return {ProbeStatus::Warned,
-                Text::tr(
-                    "The server allows %1 connections. This cluster may open %2, and others use %3")
+                Text::tr("The cluster needs up to %2 connections; the server allows %1, of which "
+                         "other clients use %3")
                     .arg(localizedNumber(limits.maxConnections),
                          localizedNumber(connectionsNeededOnServer),
                          localizedNumber(limits.otherClientConnectionCount)),
@@ -206,7 +206,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                     facts};
     }
     return {ProbeStatus::Passed,
-            Text::tr("The server allows %1 connections. This cluster may open %2")
+            Text::tr("The cluster needs up to %2 connections; the server allows %1")
                 .arg(localizedNumber(limits.maxConnections),
                      localizedNumber(connectionsNeededOnServer)),
             {},

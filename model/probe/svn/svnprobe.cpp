@@ -165,12 +165,13 @@ bool SvnConnectionTest::checkReadAccess()
                               "same names on a new node"),
                      Text::tr("Use an empty folder for a new cluster"), facts);
     else
-        m_run.report(kReadCheckId, ProbeStatus::Passed,
-                     m_repository.missingCheckoutFolders.isEmpty()
-                         ? Text::tr("The user can read")
-                         : Text::tr("The user can read. The node that commits creates %1")
-                               .arg(m_run.redacted(m_repository.missingCheckoutFolders.join(u'/'))),
-                     {}, facts);
+        m_run.report(
+            kReadCheckId, ProbeStatus::Passed,
+            m_repository.missingCheckoutFolders.isEmpty()
+                ? Text::tr("Read access is OK")
+                : Text::tr("Read access is OK. The committing node will create the folder %1")
+                      .arg(m_run.redacted(m_repository.missingCheckoutFolders.join(u'/'))),
+            {}, facts);
     return true;
 }
 
