@@ -38,6 +38,7 @@ DeployPage::DeployPage(PlanSession &session)
 {
     headerButtonLayout()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    m_passwords->setParent(this); // Without a parent, addTargets() would show it as a window.
     addTargets();
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_fields);
