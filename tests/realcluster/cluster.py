@@ -83,7 +83,7 @@ class Cluster:
         return self.plan_file
 
     def try_das_setup(self, *arguments):
-        result = subprocess.run([self.program, *map(str, arguments)], text=True, check=False,
+        result = subprocess.run([self.program, *map(str, arguments)], cwd=self.folder, text=True, check=False,
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                 env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
                                      'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD})

@@ -16,6 +16,7 @@ from checks import TIME_LIMIT, Failure, expect, expect_eventually, wait_for
 from cluster import SVN_PASSWORD, Cluster
 from hosts import DEFAULT_HOME, JAVA_OPTIONS, SERVER_USER, Host, read_log
 from pack import PackBuilder
+from readme import follow_readme
 from services import HBase, start_subversion
 
 RECEIVERS = ('receiver1', 'receiver2')
@@ -65,9 +66,8 @@ class SevenNodes(Cluster):
     # Steps
 
     def deploy_to_empty_hosts(self):
-        self.deploy()
+        follow_readme(self)
         expect('all seven servers run', list(self.servers()) == list(self.hosts), self.servers())
-        expect_eventually('das-setup status reports that all nodes run without an error', self.status, lambda status: status.exit_code == 0)
 
     def synchronize_artifacts(self):
         """Deploys the stream, its event receiver and its table on the committing node."""
